@@ -6,12 +6,12 @@ export interface Listed {
   readonly part: string;
 }
 
-/** The digests of all blobs of a manifest, each once. */
+/** The distinct digests of all blobs in a manifest. */
 export const digestsIn = ({ parts }: Pick<BundleManifest, 'parts'>): string[] => [
   ...new Set(parts.flatMap((part) => (part.kind === 'image' ? [part, ...part.blobs] : [part]).map(({ digest }) => digest))),
 ];
 
-/** All blobs of a manifest by digest, or the contradictions between its entries. */
+/** Indexes the blobs of a manifest by digest; returns a fault if two entries give one digest different sizes. */
 export function blobsOf(manifest: BundleManifest): { readonly blobs: ReadonlyMap<string, Listed> } | { readonly fault: string } {
   const blobs = new Map<string, Listed>();
   for (const part of manifest.parts) {

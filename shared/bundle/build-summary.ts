@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { arch } from '../model/scalars.ts';
 import { problem } from '../problems/problem-schema.ts';
 
-/** What a build took and what it doubts, for the window and for `--json`. */
+/** The contents and warnings (`doubts`) of a bundle build, for the UI and for `--json`. */
 export const buildSummary = z.strictObject({
   contents: z
     .array(

@@ -36,11 +36,11 @@ describe('finding parts', () => {
   });
 
   it("prefers the catalogue's image to one of the same repository that was added for a manifest", () => {
-    const own = { ...image('registry.k8s.io/coredns/coredns:v1.11.0', 'amd64') };
+    const custom = { ...image('registry.k8s.io/coredns/coredns:v1.11.0', 'amd64') };
     const published = { ...image('registry.k8s.io/coredns/coredns:v1.12.1', 'amd64'), licence: 'Apache-2.0' };
-    const both = { ...manifest, parts: [own, published] };
+    const both = { ...manifest, parts: [custom, published] };
     expect(findImage(both, 'registry.k8s.io/coredns/coredns')).toBe(published);
-    expect(findImage(both, own.name)).toBe(own);
+    expect(findImage(both, custom.name)).toBe(custom);
   });
 
   it('finds images by repository and binaries by name and architecture', () => {
@@ -52,18 +52,18 @@ describe('finding parts', () => {
   });
 });
 
-describe('requirements', () => {
-  it('are met by a bundle that has everything', () => {
+describe('checking a bundle for required parts', () => {
+  it('reports nothing for a complete bundle', () => {
     expect(requirements(manifest, wanted)).toEqual([]);
   });
 
-  it('report a wrong Kubernetes version, with the version found, and nothing else', () => {
+  it('reports only the version if the Kubernetes version differs', () => {
     expect(requirements(manifest, { ...wanted, kubernetes: '1.35.4', binaries: ['nothing'] })).toEqual([
       { code: 'bundle.version-missing', params: { wanted: '1.35.4', held: '1.34.4' } },
     ]);
   });
 
-  it('report every missing part, with the versions that the bundle has of it', () => {
+  it('reports every missing part, with the parts of its kind that the bundle has', () => {
     expect(requirements(manifest, { ...wanted, images: ['registry.k8s.io/pause'], binaries: ['etcd', 'kubeadm'] })).toEqual([
       { code: 'bundle.part-missing', params: { part: 'kubeadm', arch: 'amd64', held: ['etcd (arm64)', 'etcd (amd64)'] } },
       {

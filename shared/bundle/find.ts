@@ -6,23 +6,23 @@ import { repositories as r } from '../catalog/repositories.ts';
 /** An image's name without its tag: `registry.k8s.io/pause:3.10.1` is `registry.k8s.io/pause`. */
 export const repositoryOf = (name: string): string => name.slice(0, name.lastIndexOf(':'));
 
-/** A bundle for an upgrade has earlier versions of these besides its own. */
-const withWaypoints: readonly string[] = [r.apiServer, r.controllerManager, r.scheduler, r.etcd];
+/** An upgrade bundle also has the intermediate versions of these images. */
+const multiVersionRepositories: readonly string[] = [r.apiServer, r.controllerManager, r.scheduler, r.etcd];
 
 /**
- * An image by its name, or one of a repository (a name without a tag), for one architecture if it is given. Of several tags, the catalogue's own
- * comes first: others, which have no licence, were added for a manifest of the operator's.
+ * Finds an image by name or repository (a name without a tag), optionally for one architecture. Among several tags the
+ * catalogue's image wins; the others have no licence and were added for the operator's manifests.
  */
 export function findImage(manifest: BundleManifest, name: string, arch?: Arch): ImagePart | undefined {
   const found = images(manifest).filter(
     (part) => [part.name, repositoryOf(part.name)].includes(name) && (arch === undefined || part.arch === arch),
   );
   const published = found.filter(({ licence }) => licence !== undefined);
-  if (withWaypoints.includes(name)) published.sort((a, b) => b.name.localeCompare(a.name, 'en', { numeric: true }));
+  if (multiVersionRepositories.includes(name)) published.sort((a, b) => b.name.localeCompare(a.name, 'en', { numeric: true }));
   return published[0] ?? found[0];
 }
 
-/** The first program or file of that name for that architecture. */
+/** Finds the first binary with this name and architecture. */
 export const findBinary = (manifest: BundleManifest, name: string, arch: Arch): BinaryPart | undefined =>
   binaries(manifest).find((part) => part.name === name && part.arch === arch);
 
@@ -35,22 +35,22 @@ export interface Wanted {
 }
 
 /**
- * What a bundle lacks: only `bundle.version-missing` if it was made for another Kubernetes version, otherwise a
+ * Reports what is missing in a bundle: only `bundle.version-missing` if it was built for another Kubernetes version, otherwise a
  * `bundle.part-missing` for each part.
  */
 export function requirements(manifest: BundleManifest, wanted: Wanted): Problem[] {
   if (manifest.kubernetes !== wanted.kubernetes)
     return [problem('bundle.version-missing', { wanted: wanted.kubernetes, held: manifest.kubernetes })];
   const { arch } = wanted;
-  const lacking = (part: string, held: readonly (BinaryPart | ImagePart)[]) =>
-    problem('bundle.part-missing', { part, arch, held: held.map((p) => `${p.name} (${p.arch})`) });
+  const partMissing = (part: string, available: readonly (BinaryPart | ImagePart)[]) =>
+    problem('bundle.part-missing', { part, arch, held: available.map((p) => `${p.name} (${p.arch})`) });
   return [
     ...wanted.binaries
       .filter((name) => findBinary(manifest, name, arch) === undefined)
-      .map((name) => lacking(name, binaries(manifest))),
+      .map((name) => partMissing(name, binaries(manifest))),
     ...wanted.images
       .filter((repository) => findImage(manifest, repository, arch) === undefined)
-      .map((repository) => lacking(repository, images(manifest))),
+      .map((repository) => partMissing(repository, images(manifest))),
   ];
 }
 

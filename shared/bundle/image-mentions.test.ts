@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { alwaysPulling, kindsWithImages, mentionsIn } from './image-mentions.ts';
 
-const found = (fields: object, kind = 'Thing', known: readonly string[] = []) =>
+const findImages = (fields: object, kind = 'Thing', known: readonly string[] = []) =>
   mentionsIn([{ apiVersion: 'example.com/v1', kind, metadata: { name: 'main' }, ...fields }], known);
 const engine = 'docker.io/disks/engine:edge';
 
@@ -26,16 +26,16 @@ test.each<[string, object, readonly string[]]>([
     { properties: { image: { default: 'disks/engine:edge', description: 'quay.io/a/b:1' } } },
     [engine],
   ],
-])('an image is likely in %s', (_, fields, images) => {
-  expect(found(fields)).toEqual(images.map((image) => ({ image, object: 'Thing main', isLikely: true })));
+])('finds a likely image in %s', (_, fields, images) => {
+  expect(findImages(fields)).toEqual(images.map((image) => ({ image, object: 'Thing main', isLikely: true })));
 });
 
 test.each([
   [{ data: { backup: 'shop/backup:v2' } }, 'docker.io/shop/backup:v2'],
   [{ spec: { baseImage: 'quay.io/shop/db' } }, 'quay.io/shop/db'],
   [{ spec: { image: 'busybox' } }, 'busybox'],
-])('%j has only a candidate', (fields, image) => {
-  expect(found(fields)).toMatchObject([{ image, isLikely: false }]);
+])('finds only an uncertain candidate in %j', (fields, image) => {
+  expect(findImages(fields)).toMatchObject([{ image, isLikely: false }]);
 });
 
 test.each([
@@ -50,15 +50,15 @@ test.each([
   'node:cpu:rate5m',
   '--image-pull-policy=Always',
   '--image-registry=quay.io/shop',
-])('%s is no image', (text) => {
-  expect(found({ args: [text] })).toEqual([]);
+])('does not take %s for an image', (text) => {
+  expect(findImages({ args: [text] })).toEqual([]);
 });
 
-test('the images of pods and the content of Secrets are left out, and a digest is noted', () => {
-  expect(found({ image: 'disks/engine:edge' }, 'Thing', [engine])).toEqual([]);
-  expect(found({ stringData: { image: 'disks/engine:edge' } }, 'Secret')).toEqual([]);
+test('skips known pod images and Secrets, and records a digest', () => {
+  expect(findImages({ image: 'disks/engine:edge' }, 'Thing', [engine])).toEqual([]);
+  expect(findImages({ stringData: { image: 'disks/engine:edge' } }, 'Secret')).toEqual([]);
   const withDigest = `disks/engine:edge@sha256:${'a'.repeat(64)}`;
-  expect(found({ args: [withDigest] })).toMatchObject([{ image: engine, isLikely: true, withDigest }]);
+  expect(findImages({ args: [withDigest] })).toMatchObject([{ image: engine, isLikely: true, withDigest }]);
 });
 
 const object = (apiVersion: string, kind: string, fields: object) => ({
@@ -67,29 +67,29 @@ const object = (apiVersion: string, kind: string, fields: object) => ({
   metadata: { name: 'main' },
   ...fields,
 });
-const thing = (spec: object) => object('example.com/v1', 'Thing', { spec });
-function definition(properties: object) {
+const customResource = (spec: object) => object('example.com/v1', 'Thing', { spec });
+function crd(properties: object) {
   const versions = [{ name: 'v0' }, { name: 'v1', schema: { openAPIV3Schema: { properties: { spec: { properties } } } } }];
   return object('apiextensions.k8s.io/v1', 'CustomResourceDefinition', { spec: { names: { kind: 'Thing' }, versions } });
 }
 
 test.each([
-  ['a definition with a repository of images', definition({ imageRepository: { type: 'string' } }), ['Thing']],
-  ['a definition with an image further down', definition({ backup: { properties: { image: {} } } }), ['Thing']],
-  ['a resource with a registry', thing({ local_registry: '' }), ['Thing']],
-  ['a definition that only describes an image', definition({ size: { description: 'of the image' } }), []],
-  ['a resource that names its image', thing({ image: 'disks/engine:edge' }), []],
+  ['a definition with a repository of images', crd({ imageRepository: { type: 'string' } }), ['Thing']],
+  ['a definition with an image further down', crd({ backup: { properties: { image: {} } } }), ['Thing']],
+  ['a resource with a registry', customResource({ local_registry: '' }), ['Thing']],
+  ['a definition that only describes an image', crd({ size: { description: 'of the image' } }), []],
+  ['a resource that names its image', customResource({ image: 'disks/engine:edge' }), []],
   ['a built-in object', object('apps/v1', 'Deployment', { spec: { imagePullSecrets: [] } }), []],
-])('kinds whose operator may start unnamed images: %s', (_, one, kinds) => {
-  expect(kindsWithImages([one])).toEqual(kinds);
+])('decides whether an operator may start unnamed images, given %s', (_, manifest, kinds) => {
+  expect(kindsWithImages([manifest])).toEqual(kinds);
 });
 
 test.each([
-  ['a resource', thing({ agents: [{ image: { pullPolicy: 'Always' } }] }), ['Thing main']],
-  ['the default of a definition', definition({ imagePullPolicy: { default: 'Always' } }), ['CustomResourceDefinition main']],
+  ['a resource', customResource({ agents: [{ image: { pullPolicy: 'Always' } }] }), ['Thing main']],
+  ['the default of a definition', crd({ imagePullPolicy: { default: 'Always' } }), ['CustomResourceDefinition main']],
   ['a template', object('v1', 'ConfigMap', { data: { pod: 'a: b\n  imagePullPolicy: Always\n' } }), ['ConfigMap main']],
-  ['a mere choice', definition({ imagePullPolicy: { enum: ['Always', 'Never'] } }), []],
-  ['another policy', thing({ restartPolicy: 'Always', imagePullPolicy: 'IfNotPresent' }), []],
-])('what always pulls: %s', (_, one, objects) => {
-  expect(alwaysPulling([one])).toEqual(objects);
+  ['an enum that only allows it', crd({ imagePullPolicy: { enum: ['Always', 'Never'] } }), []],
+  ['another policy', customResource({ restartPolicy: 'Always', imagePullPolicy: 'IfNotPresent' }), []],
+])('decides whether pods always pull their images, given %s', (_, manifest, objects) => {
+  expect(alwaysPulling([manifest])).toEqual(objects);
 });

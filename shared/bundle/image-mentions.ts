@@ -5,29 +5,29 @@ import { readReference, referenceName } from './reference.ts';
 
 /** A text in a manifest that names an image, which an operator may start. */
 export interface Mention {
-  /** The full name with its tag; as it is written if it has no tag. */
+  /** The full name with its tag, or the original text if it has no tag. */
   readonly image: string;
-  /** The first object that has it, such as `Deployment manager`. */
+  /** The first object that mentions the image, such as `Deployment manager`. */
   readonly object: string;
-  /** Whether it has a tag, and stands where images stand or begins with a known registry. Others may be anything. */
+  /** Whether it has a tag, and is in an image field or begins with a known registry. Other mentions may be false positives. */
   readonly isLikely: boolean;
-  /** As it is written, if that is with a digest. */
+  /** The original text, if it has a digest. */
   readonly withDigest?: string;
 }
-type Found = Omit<Mention, 'object'>;
+type Candidate = Omit<Mention, 'object'>;
 
-/** Keys, variables and flags for an image, and not for something about one (`imagePullPolicy`, `--image-gc-threshold`). */
-const isForImage = (name: string): boolean =>
+/** Whether a key, variable or flag holds an image, unlike `imagePullPolicy` or `--image-gc-threshold`. */
+const isImageKey = (name: string): boolean =>
   /image|(^|[^a-z])img($|[^a-z])/i.test(name) &&
   !/(policy|secrets?|registry|tag|version|digest|sha|prefix|suffix|path|dir|url|format|type|class|mode|namespace)$/i.test(name);
-const registries =
+const knownRegistries =
   /^(([a-z0-9-]+\.)*((docker|quay|ghcr|gcr|nvcr|k8s)\.io|pkg\.dev|ecr\.aws|aliyuncs\.com)|(registry|harbor|mcr|cr)[.-].*)$/;
-/** Longer words are no names: certificates, for example. */
-const longest = 400;
+/** Longer words, such as certificates, are not image names. */
+const maxNameLength = 400;
 
-/** @param isExpected whether it stands where images stand */
-function judged(word: string, isExpected: boolean): Found[] {
-  if (word.length > longest || !/[:/]/.test(word)) return [];
+/** Parses a word as a possible image name. @param isExpected whether the word is in an image field */
+function parseCandidate(word: string, isExpected: boolean): Candidate[] {
+  if (word.length > maxNameLength || !/[:/]/.test(word)) return [];
   const [name = '', digest] = word.split('@sha256:');
   const reference = readReference(name);
   if (!reference || (digest !== undefined && !/^[0-9a-f]{64}$/.test(digest))) return [];
@@ -35,7 +35,7 @@ function judged(word: string, isExpected: boolean): Found[] {
   const hasTag = name.endsWith(`:${reference.tag}`);
   const pinned = digest === undefined ? {} : { withDigest: word };
   if (!hasTag) return isExpected || digest !== undefined ? [{ image: word, isLikely: false, ...pinned }] : [];
-  const isLikely = isExpected || digest !== undefined || (hasHost && registries.test(reference.host));
+  const isLikely = isExpected || digest !== undefined || (hasHost && knownRegistries.test(reference.host));
   // `team/tool:v1.2`, but neither `example.com/role:admin` nor `zone/a:8080`
   const isPossible = name.includes('/') && /^(latest$|v\d|\d+\.\d)/.test(reference.tag);
   // labels and taints have such keys
@@ -43,9 +43,9 @@ function judged(word: string, isExpected: boolean): Found[] {
   return (isLikely || isPossible) && !isLabel ? [{ image: referenceName(reference), isLikely, ...pinned }] : [];
 }
 
-/** The images in an argument, a variable or a whole configuration file, where a word such as `--image` announces the next. */
-function inText(text: string, key: string): Found[] {
-  const isExpected = isForImage(key);
+/** Finds images in an argument, a variable or a whole configuration file. A word such as `--image` marks the next one. */
+function findInText(text: string, key: string): Candidate[] {
+  const isExpected = isImageKey(key);
   // `image: busybox`
   if (/^image$/i.test(key) && /^[a-z][a-z0-9._-]*$/.test(text)) return [{ image: text, isLikely: false }];
   if (!/[:/]/.test(text)) return [];
@@ -53,96 +53,104 @@ function inText(text: string, key: string): Found[] {
     if (/^\s*(#|\/\/)/.test(line)) return [];
     const words = line.split(/[\s"'`=,;[\]{}\\]+/).filter((word) => word !== '' && word !== ':');
     return words.flatMap((word, i) => {
-      const before = (words[i - 1] ?? '').replace(/:$/, '');
-      return judged(word, isExpected || (!/[:/]/.test(before) && isForImage(before)));
+      const previous = (words[i - 1] ?? '').replace(/:$/, '');
+      return parseCandidate(word, isExpected || (!/[:/]/.test(previous) && isImageKey(previous)));
     });
   });
 }
 
-/** A name in several fields: `repository`, `image` and `version`, or `registry`, `repository` and `tag`. */
-function inFields(fields: Readonly<Record<string, unknown>>, key: string): Found[] {
+/** Finds an image name that is split over fields: `repository`, `image` and `version`, or `registry`, `repository` and `tag`. */
+function findInFields(fields: Readonly<Record<string, unknown>>, key: string): Candidate[] {
   const text = (name: string): string[] => {
     const value = fields[name];
     return (typeof value === 'string' && value !== '') || typeof value === 'number' ? [String(value)] : [];
   };
-  const [image] = [...text('image'), ...text('baseImage'), ...(isForImage(key) ? text('name') : [])];
+  const [image] = [...text('image'), ...text('baseImage'), ...(isImageKey(key) ? text('name') : [])];
   const [tag] = [...text('tag'), ...text('imageTag'), ...text('version')];
-  if (tag === undefined || (image === undefined && !isForImage(key)) || /:[^/]*$/.test(image ?? '')) return [];
+  if (tag === undefined || (image === undefined && !isImageKey(key)) || /:[^/]*$/.test(image ?? '')) return [];
   const name = [...text('registry'), ...text('repository'), ...(image === undefined ? [] : [image])].join('/');
-  return judged(`${name}${tag.startsWith('sha256:') ? '@' : ':'}${tag}`, true);
+  return parseCandidate(`${name}${tag.startsWith('sha256:') ? '@' : ':'}${tag}`, true);
 }
 
-/** @param key the name under which the value stands */
-function inValue(value: unknown, key: string): Found[] {
-  if (typeof value === 'string') return inText(value, key);
+/** Finds images in a value, recursively. @param key the value's key in its parent */
+function findInValue(value: unknown, key: string): Candidate[] {
+  if (typeof value === 'string') return findInText(value, key);
   if (Array.isArray(value))
     return value.flatMap((item: unknown, i) => {
-      const before: unknown = value[i - 1];
-      return inValue(item, typeof before === 'string' && /^--?[\w.-]+$/.test(before) ? before : key);
+      const previous: unknown = value[i - 1];
+      return findInValue(item, typeof previous === 'string' && /^--?[\w.-]+$/.test(previous) ? previous : key);
     });
   if (!isMapping(value)) return [];
-  const joined = inFields(value, key);
+  const joined = findInFields(value, key);
   const { name } = value;
   const others = Object.entries(value).flatMap(([field, inner]) => {
     if (field === 'description' || field === 'kubectl.kubernetes.io/last-applied-configuration') return [];
-    if (field === 'value' && typeof name === 'string') return inValue(inner, name);
+    if (field === 'value' && typeof name === 'string') return findInValue(inner, name);
     // the default in a schema, and the entries of `images`
-    const inherits = field === 'default' || (/images$/i.test(key) && isForImage(key) && typeof inner === 'string');
-    return inValue(inner, inherits ? key : field);
+    const inherits = field === 'default' || (/images$/i.test(key) && isImageKey(key) && typeof inner === 'string');
+    return findInValue(inner, inherits ? key : field);
   });
   return joined.length > 0 ? [...joined, ...others.filter(({ isLikely }) => isLikely)] : others;
 }
 
 /**
- * The images that objects name anywhere: in arguments, variables, ConfigMaps and custom resources. Secrets are not searched, because what is
- * found is printed.
- * @param known the images of their pods, which are left out
+ * Finds the images that objects mention in arguments, variables, ConfigMaps and custom resources. Secrets are not searched,
+ * because the results are printed.
+ * @param known the images of the objects' pods, which are skipped
  */
 export function mentionsIn(objects: readonly KubernetesObject[], known: readonly string[]): Mention[] {
   const all = new Map<string, Mention>();
   for (const object of objects.filter(({ kind }) => kind !== 'Secret'))
-    for (const found of inValue(object, '')) {
-      const before = all.get(found.image);
-      if (!before || (found.isLikely && !before.isLikely))
-        all.set(found.image, { ...found, object: `${object.kind} ${object.metadata.name}` });
+    for (const candidate of findInValue(object, '')) {
+      const previous = all.get(candidate.image);
+      if (!previous || (candidate.isLikely && !previous.isLikely))
+        all.set(candidate.image, { ...candidate, object: `${object.kind} ${object.metadata.name}` });
     }
   return [...all.values()].filter(({ image }) => !known.includes(fullName(image)));
 }
 
-/** Every key below a value, with what it holds. */
-const entriesIn = (value: unknown): [string, unknown][] =>
+/** All nested keys of a value, with their values. */
+const nestedEntries = (value: unknown): [string, unknown][] =>
   typeof value === 'object' && value !== null
-    ? Object.entries(value).flatMap(([key, inner]: [string, unknown]): [string, unknown][] => [[key, inner], ...entriesIn(inner)])
+    ? Object.entries(value).flatMap(([key, inner]: [string, unknown]): [string, unknown][] => [
+        [key, inner],
+        ...nestedEntries(inner),
+      ])
     : [];
 
-const speaksOfImages = (spec: unknown): boolean =>
-  entriesIn(spec).some(([key]) => /image|^(local|private|docker|container|default)?_?registry$/i.test(key));
+const hasImageField = (spec: unknown): boolean =>
+  nestedEntries(spec).some(([key]) => /image|^(local|private|docker|container|default)?_?registry$/i.test(key));
 
-const definition = z.object({
+const crdSchema = z.object({
   kind: z.literal('CustomResourceDefinition'),
   spec: z.looseObject({ names: z.object({ kind: z.string() }) }),
 });
-const isCustom = ({ apiVersion }: KubernetesObject): boolean => /\..*(?<!k8s\.io)\//.test(apiVersion);
+const isCustomResource = ({ apiVersion }: KubernetesObject): boolean => /\..*(?<!k8s\.io)\//.test(apiVersion);
 
 /**
- * The kinds of custom resources, defined or used by these objects, that have a field about images and name none. Their operator may have the
- * default in its program alone.
+ * Finds the custom resource kinds, defined or used by these objects, that have an image field but name no image. The default may
+ * be compiled into their operator.
  */
 export function kindsWithImages(objects: readonly KubernetesObject[]): string[] {
   const kinds = objects.flatMap((object) => {
-    const { spec } = definition.safeParse(object).data ?? {};
-    if (spec) return speaksOfImages(spec) ? [spec.names.kind] : [];
-    return isCustom(object) && speaksOfImages(object['spec']) && mentionsIn([object], []).length === 0 ? [object.kind] : [];
+    const { spec } = crdSchema.safeParse(object).data ?? {};
+    if (spec) return hasImageField(spec) ? [spec.names.kind] : [];
+    return isCustomResource(object) && hasImageField(object['spec']) && mentionsIn([object], []).length === 0
+      ? [object.kind]
+      : [];
   });
   return [...new Set(kinds)];
 }
 
-/** The objects that give the pull policy `Always` to pods which something else makes: custom resources, their defaults, and ConfigMaps. */
+/**
+ * Finds the objects that set the pull policy `Always` for pods that a controller creates: custom resources, CRD defaults and
+ * ConfigMaps.
+ */
 export const alwaysPulling = (objects: readonly KubernetesObject[]): string[] =>
   objects
     .filter((object) => object.kind !== 'Secret' && containersOf(object).length === 0)
     .filter((object) =>
-      entriesIn(object).some(([key, value]) =>
+      nestedEntries(object).some(([key, value]) =>
         /pull_?policy$/i.test(key)
           ? (isMapping(value) ? value['default'] : value) === 'Always'
           : typeof value === 'string' && /^[^#\n]*pullPolicy"?: *["']?Always\b/im.test(value),
@@ -150,7 +158,7 @@ export const alwaysPulling = (objects: readonly KubernetesObject[]): string[] =>
     )
     .map(({ kind, metadata }) => `${kind} ${metadata.name}`);
 
-/** An image's name as a bundle has it: `nginx:1.29` is `docker.io/library/nginx:1.29`. What is no name stays as it is. */
+/** Normalises an image name: `nginx:1.29` becomes `docker.io/library/nginx:1.29`. An invalid name is returned unchanged. */
 export function fullName(image: string): string {
   const reference = readReference(withoutDigest(image));
   return reference ? referenceName(reference) : image;

@@ -15,7 +15,7 @@ const part = (os: string, name: string, needs: string[] = [], arch: OsPackagePar
   digest: `sha256:${'1'.repeat(64)}`,
   size: 1,
 });
-const holding = (...parts: OsPackagePart[]): BundleManifest => ({ ...bundleOf(specOf()), parts });
+const bundleWith = (...parts: OsPackagePart[]): BundleManifest => ({ ...bundleOf(specOf()), parts });
 const debian = { arch: 'amd64', os: { id: 'debian', version: '12' } };
 const rocky = { arch: 'amd64', os: { id: 'rocky', version: '9.4' } };
 const names = (parts: readonly OsPackagePart[]) => parts.map(({ name }) => name);
@@ -37,7 +37,7 @@ describe('OS packages of a bundle', () => {
   });
 
   it('include their dependencies, which come first, and nothing else', () => {
-    const manifest = holding(
+    const manifest = bundleWith(
       part('debian12', 'app', ['lib', 'tool']),
       part('debian12', 'lib', ['tool'], 'any'),
       part('debian12', 'other'),
@@ -50,10 +50,10 @@ describe('OS packages of a bundle', () => {
     expect(chosenPackages(manifest, ['debian12/app'], rocky)).toEqual([]);
   });
 
-  it('that are missing, or lack a dependency, are named once for each system', () => {
-    const manifest = holding(part('debian12', 'app', ['lib']), part('rocky9', 'other'));
-    const found = lackingPackages(manifest, ['app', 'debian12/more'], [debian, debian, rocky]);
-    expect(found.map(({ code, params }) => [code, params['system'], params['package']])).toEqual([
+  it('are reported once per system if they or a dependency are missing', () => {
+    const manifest = bundleWith(part('debian12', 'app', ['lib']), part('rocky9', 'other'));
+    const problems = lackingPackages(manifest, ['app', 'debian12/more'], [debian, debian, rocky]);
+    expect(problems.map(({ code, params }) => [code, params['system'], params['package']])).toEqual([
       ['doctor.package-missing', 'debian12', 'more'],
       ['doctor.package-missing', 'debian12', 'lib'],
       ['doctor.package-missing', 'rocky9', 'app'],
@@ -61,8 +61,8 @@ describe('OS packages of a bundle', () => {
     expect(lackingPackages(manifest, ['rocky9/other'], [debian, rocky])).toEqual([]);
   });
 
-  it('are listed as requested if no other package depends on them: for all systems of the bundle, or for one', () => {
-    const manifest = holding(
+  it('count as requested, for all systems or for one, if no other package depends on them', () => {
+    const manifest = bundleWith(
       part('debian12', 'app', ['lib']),
       part('debian12', 'lib'),
       part('rocky9', 'app', ['interface']),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { objectsIn } from '../model/text/kubernetes-yaml.ts';
 import { podsOf } from './pods.ts';
 
-test('images are found in every object that makes pods, with full names and each once', () => {
+test('finds the images of every workload kind, normalised and without duplicates', () => {
   const manifest = `
 apiVersion: apps/v1
 kind: DaemonSet

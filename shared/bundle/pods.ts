@@ -11,7 +11,7 @@ const container = z.looseObject({
 });
 const podSpec = z.looseObject({ initContainers: z.array(container).nullish(), containers: z.array(container) });
 const template = z.looseObject({ spec: podSpec });
-/** A DaemonSet, a Deployment or another object that makes pods. */
+/** A DaemonSet, a Deployment or another object that creates pods. */
 export const workload = z.looseObject({ spec: z.looseObject({ template }) });
 
 const pod = z.object({ spec: podSpec }).transform(({ spec }) => spec);
@@ -20,18 +20,19 @@ const cronJob = z
   .transform(({ spec }) => spec.jobTemplate.spec.template.spec);
 const anyPod = z.union([workload.transform(({ spec }) => spec.template.spec), cronJob, pod]);
 
-/** The form of each kind of Kubernetes' own that makes pods. */
-const forms = new Map<string, z.ZodType>([
+/** The schema of each built-in kind that creates pods. */
+const schemasByKind = new Map<string, z.ZodType>([
   ['v1 Pod', pod],
   ['v1 ReplicationController', workload],
   ['batch/v1 Job', workload],
   ['batch/v1 CronJob', cronJob],
   ...['Deployment', 'DaemonSet', 'StatefulSet', 'ReplicaSet'].map((kind) => [`apps/v1 ${kind}`, workload] as const),
 ]);
-/** The form that an object must have for its pods to be found; undefined if its kind makes none, or is not Kubernetes' own. */
-export const formOf = ({ apiVersion, kind }: KubernetesObject): z.ZodType | undefined => forms.get(`${apiVersion} ${kind}`);
+/** The schema that an object must match for its pods to be found; undefined unless it is a built-in kind that creates pods. */
+export const formOf = ({ apiVersion, kind }: KubernetesObject): z.ZodType | undefined =>
+  schemasByKind.get(`${apiVersion} ${kind}`);
 
-/** The containers of an object that makes pods. */
+/** The containers of an object that creates pods. */
 export function containersOf(object: KubernetesObject): readonly z.infer<typeof container>[] {
   const { data } = anyPod.safeParse(object);
   return data ? [...(data.initContainers ?? []), ...data.containers] : [];
@@ -44,40 +45,42 @@ export interface Pods {
   /** Names that no image in a bundle can have: a digest without a tag, or a variable of a template. */
   readonly unknown: readonly string[];
   readonly namespaces: readonly string[];
-  /** What has pods that are to run all the time. */
+  /** The Deployments, DaemonSets and StatefulSets that are expected to have running pods. */
   readonly workloads: readonly { readonly namespace: string; readonly name: string }[];
 }
 
-const isForAll = (labels: Readonly<Record<string, string>>): boolean =>
+const selectsAllNodes = (labels: Readonly<Record<string, string>>): boolean =>
   Object.entries(labels).every(([key, value]) => key === 'kubernetes.io/os' && value === 'linux');
 const forSomeNodes = z.union([
-  z.object({ nodeSelector: z.record(z.string(), z.string()).refine((labels) => !isForAll(labels)) }),
+  z.object({ nodeSelector: z.record(z.string(), z.string()).refine((labels) => !selectsAllNodes(labels)) }),
   z.object({ affinity: z.object({ nodeAffinity: z.looseObject({}) }) }),
 ]);
-/** A workload that may rightly have no pods: it has no replicas, or is only for certain nodes. */
-const none = z.union([
+/** A workload that may legitimately have no pods: it has zero replicas, or selects only some nodes. */
+const mayHaveNoPods = z.union([
   z.object({ spec: z.object({ replicas: z.literal(0) }) }),
   z.object({ kind: z.literal('DaemonSet'), spec: z.object({ template: z.object({ spec: forSomeNodes }) }) }),
 ]);
 
-const lasting = ['Deployment', 'DaemonSet', 'StatefulSet'];
+const longRunningKinds = ['Deployment', 'DaemonSet', 'StatefulSet'];
 
 export function podsOf(objects: readonly KubernetesObject[]): Pods {
-  const found = objects.flatMap((object) => {
+  const owners = objects.flatMap((object) => {
     const { data } = anyPod.safeParse(object);
     const { name, namespace = 'default' } = object.metadata;
-    const isOff = none.safeParse(object).success;
-    return data ? [{ kind: isOff ? 'none' : object.kind, name, namespace, of: data }] : [];
+    const isOptional = mayHaveNoPods.safeParse(object).success;
+    return data ? [{ kind: isOptional ? 'none' : object.kind, name, namespace, spec: data }] : [];
   });
-  const named = new Set(found.flatMap(({ of }) => [...(of.initContainers ?? []), ...of.containers].map(({ image }) => image)));
-  const references = [...named].map((name) => ({ name, reference: readReference(withoutDigest(name)) }));
+  const imageNames = new Set(
+    owners.flatMap(({ spec }) => [...(spec.initContainers ?? []), ...spec.containers].map(({ image }) => image)),
+  );
+  const references = [...imageNames].map((name) => ({ name, reference: readReference(withoutDigest(name)) }));
   return {
     images: [...new Set(references.flatMap(({ reference }) => (reference ? [referenceName(reference)] : [])))],
     unknown: references.flatMap(({ name, reference }) => (reference ? [] : [name])),
-    namespaces: [...new Set(found.map(({ namespace }) => namespace))],
-    workloads: found.flatMap(({ kind, namespace, name }) => (lasting.includes(kind) ? [{ namespace, name }] : [])),
+    namespaces: [...new Set(owners.map(({ namespace }) => namespace))],
+    workloads: owners.flatMap(({ kind, namespace, name }) => (longRunningKinds.includes(kind) ? [{ namespace, name }] : [])),
   };
 }
 
-/** `a/b:1@sha256:…` as `a/b:1`. The bundle vouches for the image's content, and nodes know it by its tag. */
+/** Strips the digest from `a/b:1@sha256:…`. The bundle already pins the image's content, and nodes know it by its tag. */
 export const withoutDigest = (image: string): string => image.replace(/^([^@]*\/?[^@/]*:[^@/:]+)@sha256:[0-9a-f]{64}$/, '$1');

@@ -2,60 +2,62 @@ import { type Entry, entriesIn, isMapping, type KubernetesObject, objectOf, pars
 import { ManifestError } from '../model/text/yaml-documents.ts';
 import { formOf } from './pods.ts';
 
-/** A file of settings may have `apiVersion` and `kind` too, as a kubeconfig has, but nothing else of an object. */
-const isMeantAsObject = (value: unknown): boolean =>
+/** A configuration file such as a kubeconfig may have `apiVersion` and `kind` too, but no other field of an object. */
+const looksLikeObject = (value: unknown): boolean =>
   isMapping(value) &&
   ['apiVersion', 'kind'].some((key) => key in value) &&
   ['metadata', 'spec', 'data', 'items'].some((key) => key in value);
 
-/** An object whose pods cannot be found would be bundled without its images, and the API would refuse it at the site. */
-function checked(entry: Entry): KubernetesObject {
+/**
+ * Validates an object's pod spec. With an invalid one it would be bundled without its images, and the API server would reject it.
+ */
+function parseObject(entry: Entry): KubernetesObject {
   const object = objectOf(entry);
-  const form = formOf(object);
-  if (form) parseEntry(form, entry);
+  const schema = formOf(object);
+  if (schema) parseEntry(schema, entry);
   return object;
 }
 
-/** What web pages and chats leave in a text. A parser stumbles over it elsewhere, or for another reason. */
-const pasted: readonly (readonly [RegExp, string])[] = [
+/** Artifacts of pasting from web pages and chats. The YAML parser reports them at another line, or with another reason. */
+const pasteArtifacts: readonly (readonly [RegExp, string])[] = [
   [/^```/, 'a code fence of Markdown'],
   [/^[ -]*([\w./-]+:)?[\u00A0\u2007\u202F\u3000]/, 'a no-break or full-width space'],
   [/^[ -]*[\w./-]+：/, 'a full-width colon'],
   [/^[ -]*([\w./-]+: +)?\{\{/, 'a template that was not rendered'],
 ];
 
-function explained(error: ManifestError, text: string): ManifestError {
+function explainPasteError(error: ManifestError, text: string): ManifestError {
   const lines = text.split(/\r\n?|\n/);
   // within a few lines: further away it may be part of a value
-  for (let at = Math.max(error.line - 4, 0); at < error.line + 3; at++) {
-    const [, reason] = pasted.find(([pattern]) => pattern.test(lines[at] ?? '')) ?? [];
-    if (reason !== undefined) return new ManifestError(at + 1, reason);
+  for (let index = Math.max(error.line - 4, 0); index < error.line + 3; index++) {
+    const [, reason] = pasteArtifacts.find(([pattern]) => pattern.test(lines[index] ?? '')) ?? [];
+    if (reason !== undefined) return new ManifestError(index + 1, reason);
   }
   return error;
 }
 
 /**
- * The objects of a file that goes into a bundle; none if it is valid YAML or JSON of another sort.
+ * Parses the objects of a file for a bundle; none if it is valid YAML or JSON but not a Kubernetes manifest.
  * @throws {ManifestError}
  */
 export function readManifest(text: string): KubernetesObject[] {
   try {
     const entries = entriesIn(text);
-    // the text too: a no-break space makes other keys of these
+    // also check the raw text, because a no-break space changes the parsed keys
     const isManifest =
-      entries.flatMap(({ value }) => value).some(isMeantAsObject) ||
+      entries.flatMap(({ value }) => value).some(looksLikeObject) ||
       (/^apiVersion[:：]/m.test(text) && /^metadata[:：]/m.test(text));
-    return isManifest ? entries.map(checked) : [];
+    return isManifest ? entries.map(parseObject) : [];
   } catch (error) {
-    throw error instanceof ManifestError ? explained(error, text) : error;
+    throw error instanceof ManifestError ? explainPasteError(error, text) : error;
   }
 }
 
-/** The objects that Helm has rendered. Unlike `kubectl apply`, it lets the API generate names. @throws {ManifestError} */
+/** Parses Helm's output. Unlike `kubectl apply`, Helm accepts `generateName`. @throws {ManifestError} */
 export const readRendered = (text: string): KubernetesObject[] =>
   entriesIn(text).map((entry) => {
     const { value } = entry;
-    if (!isMapping(value) || !isMapping(value['metadata'])) return checked(entry);
+    if (!isMapping(value) || !isMapping(value['metadata'])) return parseObject(entry);
     const { name, generateName } = value['metadata'];
-    return checked({ ...entry, value: { ...value, metadata: { ...value['metadata'], name: name ?? generateName } } });
+    return parseObject({ ...entry, value: { ...value, metadata: { ...value['metadata'], name: name ?? generateName } } });
   });

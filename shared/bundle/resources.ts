@@ -6,21 +6,21 @@ import type { ImagesResource } from '../plan/resources/images.ts';
 import type { Arch } from '../model/scalars.ts';
 import { problem, ProblemError } from '../problems/problem.ts';
 
-/** Programs from the bundle as resources that install them into Barque's own directory. */
+/** Builds the resources that install these binaries of the bundle into Barque's own directory. */
 export const programs = (bundle: BundleManifest, arch: Arch, names: readonly string[]): BinaryResource[] =>
   names.map((name) => programAt(bundle, arch, name, `${layout.bin}/${name}`));
 
 export const programAt = (bundle: BundleManifest, arch: Arch, name: string, path: string): BinaryResource =>
-  asResource(findBinary(bundle, name, arch) ?? missing(bundle, arch, name), path);
+  toBinaryResource(findBinary(bundle, name, arch) ?? throwPartMissing(bundle, arch, name), path);
 
-/** The CNI plugins of the bundle (binaries named `cni-*`), installed where every pod network looks for them. */
+/** The CNI plugins of the bundle (binaries named `cni-*`), installed where every CNI looks for them. */
 export const cniPlugins = (bundle: BundleManifest, arch: Arch): BinaryResource[] =>
   bundle.parts
     .filter((part) => part.kind === 'binary')
     .filter((part) => part.arch === arch && part.name.startsWith('cni-'))
-    .map((part) => asResource(part, `${layout.cniBin}/${part.name.slice('cni-'.length)}`));
+    .map((part) => toBinaryResource(part, `${layout.cniBin}/${part.name.slice('cni-'.length)}`));
 
-const asResource = ({ digest, size, compression, installed }: BinaryPart, path: string): BinaryResource => ({
+const toBinaryResource = ({ digest, size, compression, installed }: BinaryPart, path: string): BinaryResource => ({
   kind: 'binary',
   path,
   blob: { digest, size, compression },
@@ -29,13 +29,13 @@ const asResource = ({ digest, size, compression, installed }: BinaryPart, path: 
 
 /** The bundle's image with this name, or from this repository (a name without a tag). */
 export const imageOf = (bundle: BundleManifest, arch: Arch, name: string): ImagePart =>
-  findImage(bundle, name, arch) ?? missing(bundle, arch, name);
+  findImage(bundle, name, arch) ?? throwPartMissing(bundle, arch, name);
 
 /** All images in the bundle for one architecture. */
 export const imagesIn = ({ parts }: BundleManifest, arch: Arch): ImagePart[] =>
   parts.filter((part) => part.kind === 'image').filter((part) => part.arch === arch);
 
-/** One resource with these images, by name or repository. */
+/** Builds one resource for these images, given by name or repository. */
 export const imagesResource = (bundle: BundleManifest, arch: Arch, names: readonly string[]): ImagesResource => ({
   kind: 'images',
   images: names.map((one) => {
@@ -44,11 +44,11 @@ export const imagesResource = (bundle: BundleManifest, arch: Arch, names: readon
   }),
 });
 
-/** The checks normally report this first (preflight/bundle.ts); this covers plans that are made without them. */
-function missing(bundle: BundleManifest, arch: Arch, part: string): never {
+/** The preflight checks normally report this first (preflight/bundle.ts); this covers plans that are built without them. */
+function throwPartMissing(bundle: BundleManifest, arch: Arch, part: string): never {
   throw new ProblemError(problem('bundle.part-missing', { part, arch, held: bundle.parts.map((p) => `${p.name} (${p.arch})`) }));
 }
 
-/** The architecture of the programs and images for a node. The check *system* refuses hosts that have neither. */
+/** The architecture of a node's binaries and images. The preflight check `system` rejects hosts that have any other. */
 export const archOf = ({ facts }: { readonly facts: { readonly arch: string } }): Arch =>
   facts.arch === 'arm64' ? 'arm64' : 'amd64';

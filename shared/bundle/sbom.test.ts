@@ -28,7 +28,7 @@ const parts: BundlePart[] = [
   { kind: 'file', name: 'site.yaml', arch: 'any', ...blob },
 ];
 
-it('names every part with its digest, origin, licence and package URL', () => {
+it('lists every part with its digest, origin, licence and package URL', () => {
   const { packages, relationships, ...rest } = sbom({ kubernetes: '1.34.4', parts }, 'urn:x', '1970-01-01T00:00:00Z');
   expect(rest).toMatchObject({ spdxVersion: 'SPDX-2.3', SPDXID: 'SPDXRef-DOCUMENT', documentNamespace: 'urn:x' });
   expect(packages.map((one) => one.externalRefs[0]?.referenceLocator)).toEqual([

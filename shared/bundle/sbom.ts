@@ -1,7 +1,7 @@
 import type { BundleManifest, BundlePart } from '../model/bundle.ts';
 
 /** SPDX's value for "nothing is claimed". https://spdx.github.io/spdx-spec/v2.3/ */
-const unknown = 'NOASSERTION';
+const noAssertion = 'NOASSERTION';
 
 /**
  * The software bill of materials of a bundle, as SPDX 2.3 JSON. The same parts always give the same document.
@@ -9,16 +9,16 @@ const unknown = 'NOASSERTION';
  * @param created ISO 8601
  */
 export function sbom({ kubernetes, parts }: Pick<BundleManifest, 'kubernetes' | 'parts'>, namespace: string, created: string) {
-  const packages = parts.map((part, at) => ({
-    SPDXID: `SPDXRef-Part-${at + 1}`,
+  const packages = parts.map((part, index) => ({
+    SPDXID: `SPDXRef-Part-${index + 1}`,
     name: part.name,
     ...('version' in part && { versionInfo: part.version }),
-    downloadLocation: part.source?.includes('://') ? part.source : unknown,
+    downloadLocation: part.source?.includes('://') ? part.source : noAssertion,
     filesAnalyzed: false,
     checksums: [{ algorithm: 'SHA256', checksumValue: part.digest.slice('sha256:'.length) }],
-    licenseConcluded: unknown,
-    licenseDeclared: part.licence ?? unknown,
-    copyrightText: unknown,
+    licenseConcluded: noAssertion,
+    licenseDeclared: part.licence ?? noAssertion,
+    copyrightText: noAssertion,
     primaryPackagePurpose: part.kind === 'image' ? 'CONTAINER' : part.kind === 'binary' ? 'APPLICATION' : 'ARCHIVE',
     externalRefs: [{ referenceCategory: 'PACKAGE-MANAGER', referenceType: 'purl', referenceLocator: purl(part) }],
   }));
@@ -40,7 +40,7 @@ export function sbom({ kubernetes, parts }: Pick<BundleManifest, 'kubernetes' | 
 
 /** The part's package URL. https://github.com/package-url/purl-spec */
 function purl(part: BundlePart): string {
-  const encoded = (text: string) =>
+  const percentEncode = (text: string) =>
     text.replace(/[^A-Za-z0-9._~-]/g, (c) => `%${(c.codePointAt(0) ?? 0).toString(16).toUpperCase()}`);
   const arch = part.arch === 'any' ? '' : `arch=${part.arch}`;
   switch (part.kind) {
@@ -48,13 +48,13 @@ function purl(part: BundlePart): string {
       const colon = part.name.lastIndexOf(':');
       const [repository, tag] = [part.name.slice(0, colon), part.name.slice(colon + 1)];
       const name = repository.slice(repository.lastIndexOf('/') + 1);
-      return `pkg:oci/${name}@${encoded(part.digest)}?${arch}&repository_url=${encoded(repository)}&tag=${tag}`;
+      return `pkg:oci/${name}@${percentEncode(part.digest)}?${arch}&repository_url=${percentEncode(repository)}&tag=${tag}`;
     }
     case 'os-package': {
       const type = part.file.endsWith('.deb') ? 'deb' : 'rpm';
-      return `pkg:${type}/${part.os.replace(/[0-9.]+$/, '')}/${encoded(part.name)}@${encoded(part.version)}?${arch || 'arch=any'}&distro=${part.os}`;
+      return `pkg:${type}/${part.os.replace(/[0-9.]+$/, '')}/${percentEncode(part.name)}@${percentEncode(part.version)}?${arch || 'arch=any'}&distro=${part.os}`;
     }
     default:
-      return `pkg:generic/${encoded(part.name)}${'version' in part ? `@${encoded(part.version)}` : ''}${arch && `?${arch}`}`;
+      return `pkg:generic/${percentEncode(part.name)}${'version' in part ? `@${percentEncode(part.version)}` : ''}${arch && `?${arch}`}`;
   }
 }

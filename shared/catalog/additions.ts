@@ -2,7 +2,10 @@ import { z } from 'zod';
 import data from './additions.json' with { type: 'json' };
 import { removal } from './removals.ts';
 
-/** The names that the programs of a minor version list in their help, and those of no earlier one. The first entry has all older names. */
+/**
+ * The feature gates, admission plugins and flags that a minor version's binaries are the first to list in their help. The first
+ * entry includes all older names.
+ */
 export const addition = removal.pick({ minor: true, gates: true, admissionPlugins: true, flags: true });
 export type Addition = z.infer<typeof addition>;
 

@@ -52,36 +52,36 @@ describe('the catalogue', () => {
   it('has everything that a spec of any version needs, for both etcd topologies', () => {
     for (const version of versions) {
       const release = releaseFor(version);
-      const had = new Set([
+      const availableImages = new Set([
         ...publishedImages(release, 'flannel').map(({ name }) => repositoryOf(name)),
         ...imagesOfChoice('keepalived').map(({ repository }) => repository),
       ]);
       const programs = new Set(components.flatMap((one) => (one.programs === 'itself' ? [one.name] : Object.keys(one.programs))));
       for (const topology of ['external', 'stacked'] as const) {
         const spec = { ...specOf({ topology }), kubernetes: { version } };
-        expect(imagesOf({ master: true }, spec).filter((name) => !had.has(name))).toEqual([]);
+        expect(imagesOf({ master: true }, spec).filter((name) => !availableImages.has(name))).toEqual([]);
         expect(wantedOf(spec).binaries.filter((name) => !programs.has(name))).toEqual([]);
       }
     }
   });
 
-  it('has a source, a checksum and a licence for every program and architecture', () => {
+  it('has a source, a checksum and a licence for every binary and architecture', () => {
     for (const version of versions) {
       for (const { name, url, checksum, licence, version: versionOf } of components) {
-        const its = versionOf(releaseFor(version));
-        expect([name, its]).toEqual([name, expect.stringMatching(/^\d+\.\d+\.\d+$/)]);
+        const componentVersion = versionOf(releaseFor(version));
+        expect([name, componentVersion]).toEqual([name, expect.stringMatching(/^\d+\.\d+\.\d+$/)]);
         expect(licence).toMatch(/^[A-Za-z0-9.-]+$/);
-        const urls = (['amd64', 'arm64'] as const).map((arch) => url(its, arch));
+        const urls = (['amd64', 'arm64'] as const).map((arch) => url(componentVersion, arch));
         expect(urls[0]).not.toBe(urls[1]);
-        for (const address of [...urls, checksum(its, 'amd64'), checksum(its, 'arm64')]) {
+        for (const address of [...urls, checksum(componentVersion, 'amd64'), checksum(componentVersion, 'arm64')]) {
           expect(address).toMatch(/^https:\/\/[a-z0-9.]+\/[^ ]+$/);
-          expect(address).toContain(its);
+          expect(address).toContain(componentVersion);
         }
       }
     }
   });
 
-  it('has the digest of every manifest that a pod network is published with', () => {
+  it('pins the digest of every upstream CNI manifest', () => {
     const urls = networkChoices.flatMap(({ published }) => published?.url ?? []);
     expect(urls.length).toBeGreaterThan(0);
     expect(urls.filter((url) => pinnedDigest(url) === undefined)).toEqual([]);
@@ -95,7 +95,7 @@ describe('the catalogue', () => {
     }
   });
 
-  it('makes the Keepalived image from the same packages for both architectures', () => {
+  it('builds the Keepalived image from the same packages for both architectures', () => {
     const { amd64, arm64 } = keepalivedImage.contents;
     expect(arm64.packages.map(({ name }) => name)).toEqual(amd64.packages.map(({ name }) => name));
     for (const [arch, { packages }] of [['amd64', amd64] as const, ['arm64', arm64] as const]) {
@@ -108,7 +108,7 @@ describe('the catalogue', () => {
     expect(amd64.packages.find(({ name }) => name === 'keepalived')?.version).toContain(`:${keepalivedImage.version}-`);
   });
 
-  it("finds each of these packages at Debian, or in Debian's archive once it was replaced there", () => {
+  it('downloads a Keepalived package from Debian, with snapshot.debian.org as the fallback', () => {
     const one = { name: 'a', version: '1', path: 'debian/pool/main/a/a_1_amd64.deb', digest: '', size: 1, files: {} };
     expect(packageUrls(one, '20261130T000000Z')).toEqual([
       'https://deb.debian.org/debian/pool/main/a/a_1_amd64.deb',

@@ -1,5 +1,5 @@
 const aliyun = 'mirrors.aliyun.com';
-const byDaoCloud = [
+const daoCloudHosts = [
   'dl.k8s.io',
   'github.com',
   'raw.githubusercontent.com',
@@ -7,14 +7,14 @@ const byDaoCloud = [
   'snapshot.debian.org',
   'yum.oracle.com',
 ];
-const byAliyun = ['deb.debian.org', 'security.debian.org', 'archive.ubuntu.com', 'ports.ubuntu.com', 'repo.almalinux.org'];
+const aliyunHosts = ['deb.debian.org', 'security.debian.org', 'archive.ubuntu.com', 'ports.ubuntu.com', 'repo.almalinux.org'];
 
 /** DaoCloud's public mirrors (DaoCloud/public-image-mirror, DaoCloud/public-binary-files-mirror), and Aliyun's of OS packages. */
 const rules = [
   'registry.k8s.io=k8s.m.daocloud.io',
   ...['docker', 'ghcr', 'quay'].map((name) => `${name}.io=${name}.m.daocloud.io`),
-  ...byDaoCloud.map((host) => `${host}=files.m.daocloud.io/${host}`),
-  ...byAliyun.map((host) => `${host}=${aliyun}`),
+  ...daoCloudHosts.map((host) => `${host}=files.m.daocloud.io/${host}`),
+  ...aliyunHosts.map((host) => `${host}=${aliyun}`),
   `archive.debian.org=${aliyun}/debian-archive`,
   `download.rockylinux.org/pub/rocky=${aliyun}/rockylinux`,
   `vault.centos.org=${aliyun}/centos-vault`,
@@ -22,10 +22,15 @@ const rules = [
   `repo.openeuler.org=${aliyun}/openeuler`,
 ];
 
-const sourceOf = (rule: string): string => `${rule.replace(/\/?=.*/, '')}/`;
+const ruleSource = (rule: string): string => `${rule.replace(/\/?=.*/, '')}/`;
 
-/** The user's own mirror rules, and one for mainland China for each source that they do not cover. */
-export const withChinaMirrors = (own: readonly string[]): string[] => [
-  ...own,
-  ...rules.filter((rule) => !own.some((other) => sourceOf(rule).startsWith(sourceOf(other)))),
+/** Returns the user's mirror rules, plus a mainland China mirror for each source that they do not cover. */
+export const withChinaMirrors = (userRules: readonly string[]): string[] => [
+  ...userRules,
+  ...rules.filter((rule) => !userRules.some((other) => ruleSource(rule).startsWith(ruleSource(other)))),
 ];
+
+const hostAndPath = '([A-Za-z0-9.-]+(?::\\d{1,5})?(?:/[A-Za-z0-9._-]+)*)/?';
+
+/** Matches a mirror rule such as `registry.k8s.io=http://127.0.0.1:5000/k8s`. Groups: source, scheme, mirror. */
+export const mirrorRule = new RegExp(`^${hostAndPath}=(?:(http|https)://)?${hostAndPath}$`);

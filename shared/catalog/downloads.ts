@@ -1,23 +1,24 @@
 import type { Arch } from '../model/scalars.ts';
 import { kubeadmTags, type Release } from './releases.ts';
 
-/** One download, which is a program or an archive with several programs. */
+/** One download: a binary, or an archive of several binaries. */
 export interface Component {
   readonly name: string;
   /** Included in a bundle only on request. */
   readonly onDemand?: true;
   /** An SPDX identifier. */
   readonly licence: string;
-  readonly version: (release: Chosen) => string;
+  readonly version: (release: PatchRelease) => string;
   readonly url: (version: string, arch: Arch) => string;
   /** A document with the download's SHA-256: either the digest alone, or a list of digests and file names. */
   readonly checksum: (version: string, arch: Arch) => string;
   /**
-   * The programs by their names in the bundle, each with its file name in the archive (in any directory), or the download itself.
+   * Maps each binary's name in the bundle to its file name in the archive (in any directory); `itself` if the download is the
+   * binary.
    */
   readonly programs: Readonly<Record<string, string>> | 'itself';
 }
-type Chosen = Release & { readonly patch: number };
+type PatchRelease = Release & { readonly patch: number };
 
 const github = (repository: string, version: string, file: string): string =>
   `https://github.com/${repository}/releases/download/v${version}/${file}`;
@@ -34,7 +35,7 @@ const kubernetes = (name: string): Component => ({
 });
 
 const cniPlugins = ['bandwidth', 'bridge', 'firewall', 'host-local', 'loopback', 'portmap', 'ptp', 'tuning'];
-const named = (...names: string[]) => Object.fromEntries(names.map((name) => [name, name]));
+const sameNames = (...names: string[]) => Object.fromEntries(names.map((name) => [name, name]));
 
 const containerd = (version: string, arch: Arch) =>
   // statically linked, so that it runs with any C library
@@ -50,7 +51,7 @@ export const distribution = '3.1.1';
 const registry = (version: string, arch: Arch) =>
   github('distribution/distribution', version, `registry_${version}_linux_${arch}.tar.gz`);
 
-/** All programs of a bundle, by where they are downloaded. */
+/** The downloads that provide all binaries of a bundle. */
 export const components: readonly Component[] = [
   ...['kubeadm', 'kubelet', 'kubectl'].map(kubernetes),
   {
@@ -60,7 +61,7 @@ export const components: readonly Component[] = [
     version: (release) => kubeadmTags(release).etcd.replace(/-\d+$/, ''),
     url: (version, arch) => github('etcd-io/etcd', version, `etcd-v${version}-linux-${arch}.tar.gz`),
     checksum: (version) => github('etcd-io/etcd', version, 'SHA256SUMS'),
-    programs: named('etcd', 'etcdctl', 'etcdutl'),
+    programs: sameNames('etcd', 'etcdctl', 'etcdutl'),
   },
   {
     name: 'containerd',
@@ -68,7 +69,7 @@ export const components: readonly Component[] = [
     version: ({ programs }) => programs.containerd,
     url: containerd,
     checksum: (version, arch) => `${containerd(version, arch)}.sha256sum`,
-    programs: named('containerd', 'containerd-shim-runc-v2', 'ctr'),
+    programs: sameNames('containerd', 'containerd-shim-runc-v2', 'ctr'),
   },
   {
     name: 'runc',
@@ -92,7 +93,7 @@ export const components: readonly Component[] = [
     version: ({ programs }) => programs.crictl,
     url: crictl,
     checksum: (version, arch) => `${crictl(version, arch)}.sha256`,
-    programs: named('crictl'),
+    programs: sameNames('crictl'),
   },
   {
     name: 'helm',
@@ -100,7 +101,7 @@ export const components: readonly Component[] = [
     version: ({ programs }) => programs.helm,
     url: helm,
     checksum: (version, arch) => `${helm(version, arch)}.sha256sum`,
-    programs: named('helm'),
+    programs: sameNames('helm'),
   },
   {
     name: 'registry',
@@ -109,7 +110,7 @@ export const components: readonly Component[] = [
     version: () => distribution,
     url: registry,
     checksum: (version, arch) => `${registry(version, arch)}.sha256`,
-    programs: named('registry'),
+    programs: sameNames('registry'),
   },
 ];
 

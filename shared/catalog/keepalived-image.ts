@@ -32,13 +32,13 @@ export const keepalivedImageData = z.strictObject({
 });
 
 /**
- * The Debian packages that the Keepalived image is made from, with their digests (docs/decisions/keepalived-image.md).
+ * The Debian packages that the Keepalived image is built from, with their digests (docs/decisions/keepalived-image.md).
  * `build/keepalived-image.ts` updates them.
  */
 export const keepalivedImage = keepalivedImageData.parse(data);
 
 /** Where a package can be downloaded: from Debian while it is current, and from Debian's archive of all earlier packages. */
-export function packageUrls({ path: below }: ImagePackage, snapshot: string): readonly [string, string] {
-  const [archive = '', ...rest] = below.split('/');
-  return [`https://deb.debian.org/${below}`, `https://snapshot.debian.org/archive/${archive}/${snapshot}/${rest.join('/')}`];
+export function packageUrls({ path: poolPath }: ImagePackage, snapshot: string): readonly [string, string] {
+  const [archive = '', ...rest] = poolPath.split('/');
+  return [`https://deb.debian.org/${poolPath}`, `https://snapshot.debian.org/archive/${archive}/${snapshot}/${rest.join('/')}`];
 }

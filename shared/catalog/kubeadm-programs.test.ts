@@ -12,8 +12,8 @@ it.each([
   expect(programsOfKubeadm(version)).toEqual(programs);
 });
 
-it('a probe looks for every program that any version needs, and each has a known package', () => {
-  const asked = new Set(releases.flatMap((release) => programsOfKubeadm(newestOf(release))));
-  expect(new Set(kubeadmPrograms)).toEqual(asked);
+it('the probed binaries cover every kubeadm version, and each has a known OS package', () => {
+  const required = new Set(releases.flatMap((release) => programsOfKubeadm(newestOf(release))));
+  expect(new Set(kubeadmPrograms)).toEqual(required);
   expect(kubeadmPrograms.filter((program) => !packagesWith[program]?.length)).toEqual([]);
 });

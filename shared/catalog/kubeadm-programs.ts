@@ -1,5 +1,5 @@
 /**
- * Programs that kubeadm's preflight checks need on a host, with the first and the last minor version that needs them. Without
+ * Binaries that kubeadm's preflight checks need on a host, with the first and the last minor version that needs them. Without
  * them `init` and `join` fail. From cmd/kubeadm/app/preflight/checks_linux.go: conntrack was dropped in 1.32 (kubernetes#126952);
  * ip and iptables (#129131) and nsenter (#129450) in 1.33, which added losetup (#129450) and cp (#130045). crictl is needed too,
  * and is in every bundle.
@@ -14,16 +14,16 @@ const required: readonly { readonly program: string; readonly from: number; read
   { program: 'cp', from: 33, to: Infinity },
 ];
 
-/** Every program that any version needs. A probe looks for all of them, since the version may not be chosen yet. */
+/** Every binary that any version needs. A probe looks for all of them, since the version may not be chosen yet. */
 export const kubeadmPrograms: readonly string[] = required.map(({ program }) => program);
 
-/** The programs that this version of kubeadm (such as 1.34.4) needs. */
+/** The binaries that this version of kubeadm (such as 1.34.4) needs. */
 export function programsOfKubeadm(kubernetes: string): readonly string[] {
   const minor = Number(kubernetes.split('.')[1]);
   return required.filter(({ from, to }) => from <= minor && minor <= to).map(({ program }) => program);
 }
 
-/** The OS packages that contain each program: the names of Debian and Ubuntu first, then those of Red Hat and openEuler. */
+/** The OS packages that contain each binary: the names of Debian and Ubuntu first, then those of Red Hat and openEuler. */
 export const packagesWith: Readonly<Record<string, readonly string[]>> = {
   conntrack: ['conntrack', 'conntrack-tools'],
   ip: ['iproute2', 'iproute'],

@@ -13,18 +13,18 @@ describe('the newest version that runs on all hosts', () => {
     expect(newestFor([])).toEqual({ version: '1.37.3', next: undefined });
   });
 
-  it('is limited by the oldest kernel, which is named', () => {
-    const found = newestFor([host('m1', '6.1.0'), host('m2', '3.10.0-1160.el7.x86_64'), host('m3', '5.14.0-427.el9.x86_64')]);
-    expect(found).toEqual({
+  it('is limited by the oldest kernel, and names its host', () => {
+    const result = newestFor([host('m1', '6.1.0'), host('m2', '3.10.0-1160.el7.x86_64'), host('m3', '5.14.0-427.el9.x86_64')]);
+    expect(result).toEqual({
       version: '1.31.14',
       next: { minor: '1.32', limits: [{ host: 'm2', of: 'kernel', found: '3.10.0-1160.el7.x86_64', needs: '4.19' }] },
     });
   });
 
   it.each(['4.18.0-553.el8_10.x86_64', '4.19.90-52.ky10.aarch64'])('is not limited by %s where kubeadm only warns', (kernel) => {
-    const found = newestFor([host('m1', kernel, 'v1')]);
-    expect(found.version).toMatch(/^1\.34\./);
-    expect(found).toMatchObject({
+    const result = newestFor([host('m1', kernel, 'v1')]);
+    expect(result.version).toMatch(/^1\.34\./);
+    expect(result).toMatchObject({
       next: { minor: '1.35', limits: [{ of: 'cgroup' }] },
     });
     expect(newestFor([host('m1', kernel, 'v2')]).next).toBeUndefined();

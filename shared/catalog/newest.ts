@@ -11,6 +11,7 @@ export interface HostCapabilities {
 /** Why a host cannot run a minor version. */
 export interface Limit {
   readonly host: string;
+  /** The requirement that the host does not meet. */
   readonly of: 'kernel' | 'cgroup';
   readonly found: string;
   /** The minimum that the version needs. */
@@ -26,12 +27,12 @@ export interface Newest {
 }
 
 /**
- * Where kubeadm only warns about old kernels, this is the oldest that counts as usable: that of RHEL 8, which has much of later
- * kernels. CentOS 7's 3.10 stays with the last release that accepted it.
+ * The oldest usable kernel where kubeadm only warns: that of RHEL 8, which has many backports. CentOS 7's 3.10 is limited to the
+ * last release that accepted it.
  */
 const oldestTolerated = '4.18';
 
-/** What prevents a host from running a release with default settings. */
+/** Finds what prevents each host from running a release with default settings. */
 export function limitsOf(release: Pick<Release, 'kernel' | 'cgroup'>, hosts: readonly HostCapabilities[]): Limit[] {
   const { least, below } = release.kernel;
   const oldest = below === 'refused' ? least : oldestTolerated;
@@ -43,13 +44,13 @@ export function limitsOf(release: Pick<Release, 'kernel' | 'cgroup'>, hosts: rea
 }
 
 /** The newest version of the catalogue that all hosts can run, and why it is not a newer one. */
-export function newestFor(hosts: readonly HostCapabilities[], among: readonly Release[] = releases): Newest {
-  const descending = among.toSorted((a, b) => b.minor - a.minor);
-  const at = descending.findIndex((release) => limitsOf(release, hosts).length === 0);
-  const found = descending[at];
-  const next = descending[at < 0 ? descending.length - 1 : at - 1];
+export function newestFor(hosts: readonly HostCapabilities[], candidates: readonly Release[] = releases): Newest {
+  const descending = candidates.toSorted((a, b) => b.minor - a.minor);
+  const index = descending.findIndex((release) => limitsOf(release, hosts).length === 0);
+  const supported = descending[index];
+  const next = descending[index < 0 ? descending.length - 1 : index - 1];
   return {
-    version: found && newestOf(found),
+    version: supported && newestOf(supported),
     next: next && { minor: `1.${next.minor}`, limits: limitsOf(next, hosts) },
   };
 }

@@ -1,5 +1,5 @@
 /**
- * The programs from the bundle that each part of a node needs. CNI plugins are not listed: all that the bundle has (`cni-*`) are
+ * The binaries from the bundle that each part of a node needs. CNI plugins are not listed: all that the bundle has (`cni-*`) are
  * installed.
  */
 export const runtimePrograms = ['containerd', 'containerd-shim-runc-v2', 'runc', 'ctr'] as const;

@@ -24,7 +24,7 @@ export const release = z.strictObject({
 export type Release = z.infer<typeof release>;
 
 export const catalogData = z.strictObject({
-  /** The newest version that the lab has deployed: `smoke` deploys this one, and a test compares it with the lab's results. */
+  /** The newest version that the lab has deployed: `smoke` deploys it, and a test compares it with the lab's results. */
   default: version,
   releases: z.array(release),
   /** Tags of images that are the same for every version of Kubernetes. */
@@ -49,8 +49,8 @@ export const { default: defaultVersion, releases, images: tags } = catalogData.p
 /** The release of a Kubernetes version such as 1.34.4; undefined if the catalogue does not have it. */
 export function releaseOf(kubernetes: string): (Release & { readonly patch: number }) | undefined {
   const [, minor, patch] = /^1\.(\d+)\.(\d+)$/.exec(kubernetes)?.map(Number) ?? [];
-  const found = releases.find((one) => one.minor === minor);
-  return found && patch !== undefined && patch <= found.newest ? { ...found, patch } : undefined;
+  const match = releases.find((one) => one.minor === minor);
+  return match && patch !== undefined && patch <= match.newest ? { ...match, patch } : undefined;
 }
 
 /** The newest patch version of a release. */
@@ -58,7 +58,7 @@ export const newestOf = ({ minor, newest }: Release): string => `1.${minor}.${ne
 
 /** The image tags that this version of kubeadm uses. */
 export function kubeadmTags({ images, patch }: Release & { readonly patch: number }) {
-  const found = images.findLast(({ from }) => from <= patch);
-  if (!found) throw new Error('a release names its images from its first patch version on');
-  return found;
+  const match = images.findLast(({ from }) => from <= patch);
+  if (!match) throw new Error('a release names its images from its first patch version on');
+  return match;
 }

@@ -3,25 +3,25 @@ import { type Addition, additions } from './additions.ts';
 import { releases } from './releases.ts';
 import { earlyRemovals, removals } from './removals.ts';
 
-test('every release after the oldest has its removals, in order; `npm run removals` adds them', () => {
+test('lists removals for every release after the oldest, in order (`npm run removals` updates them)', () => {
   const minors = releases.map(({ minor }) => minor).sort((a, b) => a - b);
   expect(removals.map(({ minor }) => minor)).toEqual(minors.slice(1));
 });
 
 test('no feature gate is locked or removed after it was removed', () => {
   for (const { minor, gates, lockedGates } of removals) {
-    const gone = removals.filter((earlier) => earlier.minor < minor).flatMap((earlier) => earlier.gates);
-    expect([...gates, ...lockedGates.true, ...lockedGates.false].filter((name) => gone.includes(name))).toEqual([]);
+    const removed = removals.filter((earlier) => earlier.minor < minor).flatMap((earlier) => earlier.gates);
+    expect([...gates, ...lockedGates.true, ...lockedGates.false].filter((name) => removed.includes(name))).toEqual([]);
   }
 });
 
-test('no name that counts as removed before 1.31 is known to a later version', () => {
+test('no name that is listed as removed before 1.31 appears in a later version', () => {
   const later = [...additions, ...removals];
-  const namesOf = ({ gates, admissionPlugins, flags }: Addition): string[] => [
+  const listNames = ({ gates, admissionPlugins, flags }: Addition): string[] => [
     ...gates.map((name) => `gate ${name}`),
     ...admissionPlugins.map((name) => `plugin ${name}`),
     ...Object.entries(flags).flatMap(([program, names]) => names.map((name) => `${program} ${name}`)),
   ];
-  const known = new Set(later.flatMap(namesOf));
-  expect(namesOf(earlyRemovals).filter((name) => known.has(name))).toEqual([]);
+  const known = new Set(later.flatMap(listNames));
+  expect(listNames(earlyRemovals).filter((name) => known.has(name))).toEqual([]);
 });

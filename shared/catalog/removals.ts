@@ -5,7 +5,9 @@ import data from './removals.json' with { type: 'json' };
 const names = z.array(z.string().regex(/^[A-Z][A-Za-z0-9]*$/));
 const flags = z.array(z.string().regex(/^[a-z][a-z0-9-]*$/));
 
-/** What the minor version before knew and this one does not. It may lack entries: the generator leaves out what is doubtful. */
+/**
+ * The gates, plugins and flags that a minor version removes. The list may be incomplete: the generator skips uncertain entries.
+ */
 export const removal = z.strictObject({
   minor: z.int().min(30),
   /** Feature gates of the control plane, the kubelet and kube-proxy, which share one list. */
@@ -24,6 +26,7 @@ export type Program = keyof Removal['flags'];
 export const removals: readonly Removal[] = z.array(removal).parse(data);
 
 /**
- * What Kubernetes 1.17 to 1.29 knew and the programs of 1.30 refuse, as older guides still have it. No upgrade crosses it, and it never changes.
+ * Names from Kubernetes 1.17 to 1.29 that 1.30 rejects, and that older guides still use. No upgrade crosses these versions, so
+ * the list never changes.
  */
 export const earlyRemovals: Removal = removal.parse(early);

@@ -1,4 +1,4 @@
-/** Repositories of the images that kubeadm uses, and of the images for testing the pod network. */
+/** Repositories of the images that kubeadm uses, and of the images that test the pod network. */
 export const repositories = {
   apiServer: 'registry.k8s.io/kube-apiserver',
   controllerManager: 'registry.k8s.io/kube-controller-manager',

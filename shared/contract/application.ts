@@ -3,7 +3,7 @@ import { call } from './define.ts';
 import { nothing, path } from './scalars.ts';
 
 export const settings = z.strictObject({
-  /** If absent, the system's. */
+  /** Defaults to the operating system's setting. */
   language: z.enum(['en', 'zh']).optional(),
   theme: z.enum(['light', 'dark']).optional(),
 });
@@ -20,7 +20,7 @@ export const folderEntry = z.strictObject({
 
 export type FolderEntry = z.infer<typeof folderEntry>;
 
-/** The application itself. */
+/** Calls about the application: its version, its settings, and browsing directories. */
 export const application = {
   'application.info': call(
     nothing,

@@ -27,16 +27,16 @@ export const systemRequest = z.strictObject({
 const version = z.string().regex(/^1\.\d{1,3}(\.\d{1,3})?$/);
 
 /**
- * A request for a bundle: its content, its sources and its destination. It contains no secrets. Paths are on the engine's machine.
+ * A request to build a bundle: its content, sources and destination. It contains no secrets. Paths are on the engine's machine.
  */
 export const bundleRequest = z.strictObject({
   /** 1.34.4, or 1.34 for the newest patch version of the catalogue. */
   kubernetes: version,
-  /** The version of the clusters that it is to upgrade. */
+  /** The version of the clusters that the bundle will upgrade. */
   from: version.optional(),
-  /** `none` is the first release's name for a bundle without a built-in pod network. */
+  /** `none` is the first release's name for a bundle without a built-in CNI. */
   network: z.enum([...networkIds, 'none']).transform((id) => (id === 'none' ? 'manifest' : id)),
-  /** Whether to include the registry program, for a spec with a registry on the masters. */
+  /** Whether to include the registry binary, for a spec with a registry on the masters. */
   registry: z.boolean(),
   addOns: z.array(z.enum(addOnIds)).max(addOnIds.length).optional(),
   archs: z.array(arch).min(1).max(arch.options.length),
@@ -48,15 +48,15 @@ export const bundleRequest = z.strictObject({
   packages: z.array(packageChoice).max(500),
   /** `registry.k8s.io=mirror.example.com/k8s`. */
   mirrors: z.array(line).max(200),
-  /** SHA-256 checksums of programs that the catalogue does not pin, or files that list them. */
+  /** SHA-256 checksums of binaries that the catalogue does not pin, or files that list them. */
   programSums: z.array(line).max(200).optional(),
-  /** For all downloads, without a login; by default that of the environment. */
+  /** The proxy for all downloads, without credentials; defaults to the environment's. */
   proxy: z
     .string()
     .regex(/^(https?|socks5h?):\/\/[A-Za-z0-9.-]+(:\d{1,5})?$/)
     .optional(),
   out: path,
-  /** The size of a part in bytes, for media that take no large files. */
+  /** The size of a part in bytes, for media with a file size limit. */
   split: z
     .int()
     .min(1 << 20)
@@ -68,8 +68,9 @@ export type BundleRequest = z.infer<typeof bundleRequest>;
 
 /** The progress of building a bundle. Rates are in bytes a second. */
 export const buildProgress = z.strictObject({
+  /** `going-on`: the build is running. */
   state: z.enum(['none', 'going-on', 'interrupted', 'cancelled', 'failed', 'finished']),
-  /** The latest request. It can be sent again and continues where it was interrupted. */
+  /** The latest request. Sending it again resumes the build. */
   order: bundleRequest.optional(),
   /** `verify`: the written file is read back and hashed. */
   stage: z.enum(['resolve', 'fetch', 'write', 'verify']).optional(),
@@ -86,9 +87,9 @@ export const buildProgress = z.strictObject({
       /** Bytes that were downloaded, and bytes that were in the cache. */
       fetched: z.number(),
       present: z.number(),
-      /** The charts whose images could not be found. */
+      /** The charts that could not be rendered, so that their images are unknown. */
       unread: z.array(z.strictObject({ chart: z.string(), reason: z.string() })).optional(),
-      /** Absent in what an earlier Barque stored. */
+      /** Absent in results stored by earlier releases. */
       ...buildSummary.partial().shape,
       /** The key that signed it. */
       signer: z.string().optional(),
@@ -98,21 +99,21 @@ export const buildProgress = z.strictObject({
 });
 export type BuildProgress = z.infer<typeof buildProgress>;
 
-/** Login data for a host, kept only in the engine's memory. */
+/** Credentials for a host, held only in the engine's memory. */
 const login = z.union([
   z.strictObject({ user: z.string().min(1).max(1024), password: z.string().max(16_384) }),
   z.strictObject({ token: z.string().min(1).max(65_536) }),
 ]);
 
-/** Building bundles on a machine with internet, and the keys that sign them. Only one is built at a time. */
+/** Calls that build bundles on a machine with internet access (`making.*`), one at a time, and manage signing keys. */
 export const bundleBuilds = {
   /** Starts building and returns at once. @throws `build.going-on` */
   'making.start': call(bundleRequest, nothing),
   /** The progress, sent at once and with every change, until the build ends. */
   'making.follow': stream(nothing, buildProgress),
-  /** Cancels the build; finished downloads are kept. */
+  /** Cancels the build; finished downloads stay in the cache. */
   'making.cancel': call(nothing, nothing),
-  /** Sets the login for a registry, a mirror or a package repository; it is forgotten when the engine ends. */
+  /** Sets the login for a registry, a mirror or a package repository; it is discarded when the engine exits. */
   'making.login': call(z.strictObject({ host, login }), nothing),
   'making.forgetLogin': call(z.strictObject({ host }), nothing),
   /** The hosts that have a login. */

@@ -5,19 +5,19 @@ import { problem } from '../problems/problem-schema.ts';
 import { call, stream } from './define.ts';
 import { path, publicKey } from './scalars.ts';
 
-/** Bundles on this machine. */
+/** Calls that open and verify bundles on the operator's machine. */
 export const bundles = {
   /**
    * Reads and checks the manifest; its digest identifies the bundle in acceptances. Everything else about the bundle is computed
-   * from the manifest (shared/bundle). Its fields are at the top too, where the first release had them.
+   * from the manifest (shared/bundle). Its fields are repeated at the top level, as in the first release.
    */
   'bundles.open': call(z.strictObject({ path }), bundleManifest.extend({ manifest: bundleManifest, digest })),
   /** The keys that signed it, each with whether the operator trusts it. */
   'bundles.signers': call(z.strictObject({ path }), z.array(z.strictObject({ key: publicKey, trusted: z.boolean() }))),
-  /** Why its signature is not enough: none if a trusted key signed it, or if it is a practice bundle for a practice cluster. */
+  /** The problems with the signature: none if a trusted key signed it, or if it is a practice bundle for a practice cluster. */
   'bundles.signatureProblems': call(z.strictObject({ path, practice: z.boolean() }), z.array(problem)),
   /**
-   * Verifies the hash of every blob, and decompresses the programs if no trusted key signed the bundle. Ends when everything is
+   * Verifies the hash of every blob, and decompresses the binaries if no trusted key signed the bundle. Ends when everything is
    * correct. @throws `bundle.*`
    */
   'bundles.verify': stream(z.strictObject({ path }), z.strictObject({ done: z.number(), total: z.number() })),

@@ -37,16 +37,16 @@ export const looked = z.discriminatedUnion('type', [
     type: z.literal('certificates'),
     /** Sorted by expiry. */
     certificates: z.array(foundCertificate),
-    /** Why hosts were not reached. */
+    /** The connection problems of unreachable hosts. */
     unreachable: z.array(problem),
     /** When an unfinished renewal was started, ISO 8601. */
     unfinished: z.string().optional(),
   }),
 ]);
 
-/** The certificates of an existing cluster. */
+/** Calls that list and renew the certificates of an existing cluster. */
 export const certificates = {
-  /** Reads the certificates from every node that answers; changes nothing. */
+  /** Reads the certificates from every reachable node; changes nothing. */
   'certificates.list': stream(z.strictObject({ dir: path }), looked),
   /**
    * Starts a run that renews leaf certificates, one master at a time, and returns at once. By default it renews all groups on all

@@ -17,7 +17,7 @@ import { pendingChange, permanentSetting } from '../cluster/pending.ts';
 export const stage = z.enum(['survey', 'draft', 'running', 'interrupted', 'failed', 'finished']);
 export type Stage = z.infer<typeof stage>;
 
-/** The last health check of a cluster, in short. What it could not observe is absent. */
+/** A summary of a cluster's last health check. Values that it could not observe are absent. */
 export const lastCheck = z.strictObject({
   at: z.number().describe('milliseconds since the epoch'),
   verdict: healthReport.shape.verdict,
@@ -31,17 +31,20 @@ export type LastCheck = z.infer<typeof lastCheck>;
 export const clusterSummary = z.strictObject({
   /** The workspace's directory, which identifies the cluster in every other call. */
   dir: path,
-  /** The uid that marks its hosts: `siteOf` (shared/cluster) needs it to recognise hosts of another cluster. */
+  /** The uid in the marker on the cluster's hosts, which tells them from hosts of another cluster. */
   uid: z.string(),
   name: z.string(),
   /** ISO 8601. */
   created: z.string(),
   practice: z.boolean(),
   stage,
-  /** Whether any run has succeeded. Then there is an endpoint and something to hand over, even if later runs failed. */
+  /**
+   * Whether the cluster is running: some run has succeeded, so it has an endpoint and can be handed over, even if later runs
+   * failed.
+   */
   stands: z.boolean(),
   condition: clusterCondition.optional(),
-  /** Absent if it was never checked from this workspace. After a later run it says nothing of the present. */
+  /** Absent if the cluster was never checked from this workspace. Stale if a run came after it (`isBeforeRun`). */
   health: lastCheck.extend({ isBeforeRun: z.boolean() }).optional(),
   /** Whether the masters of the deployed cluster have a registry. */
   ownRegistry: z.literal(true).optional(),
@@ -57,8 +60,8 @@ export const clusterSummary = z.strictObject({
       outcome: runOutcome.optional(),
       paused: z.boolean().optional(),
       /**
-       * What a deployment that did not succeed was started with: the `settingsRevision`, and the digest of the bundle's manifest, if the bundle
-       * could be opened. Trying again repeats it with these.
+       * The request of an unsuccessful deployment: its `settingsRevision`, and the manifest digest if the bundle could be opened.
+       * A retry uses the same request.
        */
       ordered: z.strictObject({ settings: z.string(), manifest: digest.optional() }).optional(),
     })
@@ -81,20 +84,19 @@ const savedBackup = z.strictObject({
 });
 export type SavedBackup = z.infer<typeof savedBackup>;
 
-/** The clusters on this machine, each with its workspace. */
+/** Calls about the clusters on the operator's machine and their workspaces. */
 export const clusters = {
   /** Clusters that were created or opened here before; the newest first. */
   'clusters.list': call(
     nothing,
     z.strictObject({
       clusters: z.array(clusterSummary),
-      /** Clusters that cannot be shown any more, and why: the directory is missing, or its files are damaged. */
+      /** Clusters whose workspace is missing or damaged, with the problems. */
       unusable: z.array(unusableCluster),
     }),
   ),
   /**
-   * Creates a workspace with a vault and a draft that is empty but for the bundle, in `dir` or in a new directory below the default
-   * one.
+   * Creates a workspace with a vault and a draft that has only the bundle, in `dir` or in a new directory below the default one.
    */
   'clusters.create': call(
     z.strictObject({
@@ -109,11 +111,11 @@ export const clusters = {
   'clusters.open': call(z.strictObject({ dir: path }), clusterSummary),
   /** Removes it from the list; the workspace stays. */
   'clusters.forget': call(z.strictObject({ dir: path }), nothing),
-  /** What the workspace knows of the cluster's nodes and settings; absent before the first deployment. */
+  /** The cluster's record of nodes and settings; absent before the first deployment. */
   'clusters.record': call(z.strictObject({ dir: path }), z.strictObject({ record: clusterRecord.optional() })),
   'clusters.draft': call(z.strictObject({ dir: path }), draft),
   'clusters.saveDraft': call(z.strictObject({ dir: path, draft }), nothing),
-  /** What the saved draft asks for. Contacts no host. */
+  /** The pending changes of the saved draft. Contacts no host. */
   'clusters.pending': call(
     z.strictObject({ dir: path }),
     z.strictObject({
@@ -122,7 +124,7 @@ export const clusters = {
       permanent: z.array(permanentSetting).describe('before the first deployment: what cannot be changed after it'),
     }),
   ),
-  /** Sets the draft of a deployed cluster back to what was applied. Logins stay. */
+  /** Resets the draft of a deployed cluster to the applied spec, but keeps its logins. */
   'clusters.discard': call(z.strictObject({ dir: path }), draft),
   /** The backups in the workspace, newest first. Contacts no host. */
   'backups.list': call(z.strictObject({ dir: path }), z.array(savedBackup)),
@@ -135,6 +137,6 @@ export const clusters = {
   'vault.state': call(z.strictObject({ dir: path }), z.enum(['plain', 'locked', 'unlocked'])),
   'vault.unlock': call(z.strictObject({ dir: path, passphrase: z.string() }), nothing),
   'vault.lock': call(z.strictObject({ dir: path }), nothing),
-  /** Encrypts a plain vault, or changes the passphrase of an encrypted one (`from` is the present one). */
+  /** Encrypts a plain vault, or changes the passphrase of an encrypted one (`from` is the current one). */
   'vault.protect': call(z.strictObject({ dir: path, from: z.string().optional(), passphrase: z.string().min(1) }), nothing),
 };

@@ -14,7 +14,7 @@ export type Sheet = z.infer<typeof sheet>;
 const rows = z.array(z.array(z.string()));
 
 /**
- * Documents that are sent to a customer and come back. Content is transferred as base64, because a browser may run on another
+ * Calls for documents that are exchanged with a customer. Content is transferred as base64, because a browser may run on another
  * machine than the engine.
  */
 export const documents = {
@@ -39,7 +39,7 @@ export const documents = {
     }),
     z.strictObject({ name: z.string(), content: z.base64() }),
   ),
-  /** A workbook (.xlsx) of tables that the interface shows. */
+  /** A workbook (.xlsx) of tables that the UI shows. */
   'documents.workbook': call(
     z.strictObject({ name: z.string().min(1).max(253), sheets: z.array(sheet).min(1).max(20) }),
     z.strictObject({ name: z.string(), content: z.base64() }),

@@ -20,8 +20,8 @@ import { support } from './support.ts';
 import { vault } from './vault.ts';
 
 /**
- * Everything that the interface can ask the engine: each call and stream with the schemas of its request and its answers. Both
- * sides validate what they receive. All errors are `Problem`s (problem.ts).
+ * The API between the UI and the engine: each call and stream with its request and response schemas. Both sides validate what
+ * they receive. All errors are `Problem`s (problem.ts).
  */
 export const contract = {
   ...application,
@@ -52,7 +52,7 @@ export type StreamName = { [N in Name]: Contract[N] extends Stream<z.ZodType, z.
 export type Input<N extends Name> = z.infer<Contract[N]['input']>;
 export type Output<N extends Name> = z.infer<Contract[N]['output']>;
 
-/** The schemas of each request and its answers, by name. */
+/** The request and response schemas, by name. */
 export const schemas: { readonly [N in Name]: { readonly input: z.ZodType<Input<N>>; readonly output: z.ZodType<Output<N>> } } =
   contract;
 
@@ -66,5 +66,5 @@ export const streamNames: readonly StreamName[] = Object.keys(contract).filter(i
 export type Calls<Signal> = { readonly [N in CallName]: (input: Input<N>, signal: Signal) => Promise<Output<N>> };
 export type Streams<Signal> = { readonly [N in StreamName]: (input: Input<N>, signal: Signal) => AsyncIterable<Output<N>> };
 
-/** The engine as the interface uses it: in the same process, over Electron's message port, or over a WebSocket. */
+/** The engine as the UI uses it: in the same process, over Electron's message port, or over a WebSocket. */
 export type EngineApi<Signal> = Calls<Signal> & Streams<Signal>;

@@ -16,13 +16,13 @@ export const certificateSummary = z.strictObject({
 });
 export type CertificateSummary = z.infer<typeof certificateSummary>;
 
-/** Whom a cluster is for; empty where nothing was said. */
+/** The customer and the project of a cluster; empty if not set. */
 export const project = z.strictObject({ customer: z.string().max(200), project: z.string().max(200) });
 export type Project = z.infer<typeof project>;
 
 /**
- * What the operator takes away from a finished cluster. The report, the export and the document begin with a health check, which asks no
- * question. If it is impossible, they say so.
+ * Calls for the handover of a finished cluster. The report, the export and the document start with a health check that never
+ * prompts; if it cannot run, they say so.
  */
 export const handOver = {
   'handOver.summary': call(
@@ -30,7 +30,7 @@ export const handOver = {
       dir: path,
       /** The report's language; English by default. */
       language: z.enum(['en', 'zh']).optional(),
-      /** Answers at once: no host is contacted, and no report is made. */
+      /** Returns immediately, without contacting hosts or building the report. */
       withoutReport: z.boolean().optional(),
     }),
     z.strictObject({
@@ -40,18 +40,18 @@ export const handOver = {
       certificates: z.array(certificateSummary),
       /** The files in the workspace's `exports` directory. */
       files: z.array(z.strictObject({ path: z.string(), size: z.number() })),
-      /** Who is to renew the certificates; empty if nobody was named. */
+      /** The person responsible for renewing the certificates; empty if not set. */
       owner: z.string(),
       project,
-      /** The report, as Markdown, in the words of the window. */
+      /** The report as Markdown, in the UI's wording. */
       report: z.string(),
     }),
   ),
-  /** Names who is to renew the certificates, for the report and the delivery document. */
+  /** Sets the person responsible for renewing the certificates, for the report and the delivery document. */
   'handOver.setOwner': call(z.strictObject({ dir: path, owner: z.string().max(200) }), z.strictObject({})),
-  /** Names the customer and the project, for the same documents. */
+  /** Sets the customer and the project, for the same documents. */
   'handOver.setProject': call(project.extend({ dir: path }), z.strictObject({})),
-  /** A file in the workspace's `exports`, in pieces, for a browser that may run on another computer. */
+  /** Streams a file from the workspace's `exports` in chunks, for a browser that may run on another machine. */
   'handOver.read': stream(z.strictObject({ dir: path, file: z.string().max(4096) }), z.strictObject({ content: z.base64() })),
   /**
    * Writes everything into one zip, with README and report in both languages, and returns its path. Private keys are included

@@ -9,7 +9,7 @@ export const question = z.strictObject({
   id: z.string(),
   host,
   ask: z.discriminatedUnion('kind', [
-    /** First contact: is this the host's key? */
+    /** First connection: confirm the host key's fingerprint. */
     z.strictObject({ kind: z.literal('trust'), address: z.string(), fingerprint: z.string() }),
     /** Prompts of the SSH server at login, such as for one-time codes. */
     z.strictObject({
@@ -35,16 +35,16 @@ export type Surveyed = z.infer<typeof surveyed>;
 export const seenHost = z.strictObject({ host, address: z.string().max(253), facts: hostFacts });
 export type SeenHost = z.infer<typeof seenHost>;
 
-/** Connecting to hosts and probing them; changes nothing on them. */
+/** Calls that connect to hosts and probe them; they change nothing there. */
 export const hosts = {
   /**
    * Connects to the hosts of the spec and probes each as soon as it is connected. The spec may be incomplete; if it is empty, the
-   * saved draft is used, with the given hosts or all. If the draft has a customer's registry, the facts of a host are sent again
-   * once it was tested from there. A host that fails does not stop the others. Ends when there are facts or problems for every
-   * host. All hosts of a complete spec also try each other, and their facts are sent once more.
+   * saved draft is used, with the given hosts or all. If the draft has an external registry, a host's facts are sent again after
+   * the registry was tested from it. A host that fails does not stop the others. Ends when every host has facts or problems. With
+   * a complete spec the hosts also run the connectivity check, and their facts are sent once more.
    */
   'hosts.survey': stream(z.strictObject({ dir: path, spec: z.string(), hosts: z.array(host).optional() }), surveyed),
-  /** The facts of the latest survey, which the workspace keeps. Empty if there was no survey. */
+  /** The facts of the latest survey, as stored in the workspace. Empty if there was no survey. */
   'hosts.seen': call(z.strictObject({ dir: path }), z.array(seenHost)),
   /** Answers a question; `null` declines. */
   'questions.answer': call(z.strictObject({ id: z.string(), answers: z.array(z.string()).nullable() }), nothing),

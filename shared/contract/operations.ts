@@ -10,7 +10,7 @@ import { nodeDraft } from '../spec/draft/draft.ts';
 
 const input = z.strictObject({ dir: path, order: operationRequest });
 
-/** How a host is reached, as it was typed into a row. */
+/** The address and port of a replacement host, as typed into the node table. */
 export const newHost = nodeDraft.pick({ address: true, port: true, nodeAddress: true });
 export type NewHost = z.infer<typeof newHost>;
 
@@ -29,12 +29,12 @@ export type OperationPreview = z.infer<typeof operationPreview>;
 
 /** Operations on an existing cluster. */
 export const operations = {
-  /** The steps of an operation, compared with the hosts. Changes nothing. @throws why the operation is not allowed now */
+  /** Plans an operation and diffs it against the hosts. Changes nothing. @throws the problems that forbid the operation now */
   'operations.preview': stream(input, operationPreview),
   /** Starts an operation as a run, and returns at once. `runs.resume` continues an interrupted one. */
   'operations.begin': call(input, z.strictObject({ run: z.string() })),
   /**
-   * Replaces the host of a lost node, in two runs: the node leaves, then the new host joins. Returns the first at once. Other pending
+   * Replaces the host of a lost node, in two runs: the node is removed, then the new host joins. Returns the first at once. Other pending
    * changes of the draft are not applied. @throws `spec.*` if the new host does not fit into the spec, `bundle.*`
    */
   'operations.replace': call(
@@ -47,8 +47,9 @@ export const operations = {
     z.strictObject({ run: z.string() }),
   ),
   /**
-   * Goes back to a backup from before an upgrade, with the earlier bundle: a reset, a deployment and a restore. The stream ends once hosts,
-   * bundle and backup are checked and the first run has started. After an interruption it goes on. @throws `restore.*`, `bundle.*`, `ssh.*`
+   * Rolls back to a backup from before an upgrade, with the earlier bundle: a reset, a deployment and a restore. The stream ends
+   * once hosts, bundle and backup are checked and the first run has started. Calling it after an interruption continues.
+   * @throws `restore.*`, `bundle.*`, `ssh.*`
    */
   'operations.rollBack': stream(
     restoreRequest.pick({ backup: true, cluster: true }).extend({ dir: path, bundle: path }),

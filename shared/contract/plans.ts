@@ -35,18 +35,18 @@ export const finding = z.strictObject({
 export const preview = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('doing'), what: z.enum(['reach', 'survey', 'check', 'plan', 'compare']) }),
   z.strictObject({ type: z.literal('question'), question }),
-  /** The next steps of the plan. That of 500 nodes has tens of megabytes, which would halt the window if they came at once. */
+  /** The next batch of steps. A plan for 500 nodes has tens of megabytes, which would freeze the UI if sent at once. */
   z.strictObject({ type: z.literal('steps'), steps: z.array(plannedStep) }),
-  /** The next piece of the same plan as a document: Markdown for reading, POSIX shell for running it by hand. */
+  /** The next chunk of the plan's runbook: Markdown for reading, POSIX shell for running it by hand. */
   z.strictObject({ type: z.literal('runbook'), format: z.enum(['markdown', 'shell']), text: z.string() }),
-  /** The blockers that were not accepted. Nothing follows but the same as problems. */
+  /** The blockers that were not accepted. The stream then fails with the same problems. */
   z.strictObject({ type: z.literal('blocked'), blockers: z.array(finding) }),
   /** The last item: the plan is complete. */
   z.strictObject({
     type: z.literal('plan'),
     /** Findings of the checks: warnings, and blockers that were accepted. */
     warnings: z.array(finding),
-    /** This and the two documents are all pieces together; empty with `piecesOnly`. */
+    /** `steps`, `markdown` and `shell` repeat all earlier chunks; they are empty with `piecesOnly`. */
     steps: z.array(plannedStep),
     markdown: z.string(),
     shell: z.string(),
@@ -54,7 +54,7 @@ export const preview = z.discriminatedUnion('type', [
 ]);
 export type Preview = z.infer<typeof preview>;
 
-/** Makes the plan and compares it with the hosts. Changes nothing on them. */
+/** Builds the plan and diffs it against the hosts. Changes nothing on them. */
 export const plans = {
   'plans.preview': stream(
     z.strictObject({
@@ -63,7 +63,7 @@ export const plans = {
       accepted: z.array(acceptance),
       /** The language of the runbook; English by default. */
       language: z.enum(['en', 'zh']).optional(),
-      /** Whether the last item leaves out what came in pieces before it. */
+      /** Whether the last item omits what was already sent in chunks. */
       piecesOnly: z.boolean().optional(),
     }),
     preview,

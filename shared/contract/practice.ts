@@ -40,7 +40,7 @@ export type PracticeHost = z.infer<typeof practiceHost>;
 export const practice = {
   /**
    * Starts practice nodes and a practice bundle, and creates a workspace whose draft has both filled in, with all secrets in its
-   * vault. A new user only has to look at each screen and continue. With `speed` 1 a run takes as long as on a real cluster.
+   * vault. A new user only has to review each screen and continue. With `speed` 1 a run takes as long as on a real cluster.
    */
   'practice.start': call(
     z.strictObject({
@@ -56,9 +56,10 @@ export const practice = {
   'practice.faults': call(z.strictObject({ dir: path }), z.array(presentFault)),
   'practice.inject': call(z.strictObject({ dir: path, host, fault: practiceFault }), nothing),
   /**
-   * Deletes the manifests of Keepalived and the scheduler on `masters`, and disables the kubelet on `host`. That is no simulated fault,
-   * which could be taken back: it stays until a repair.
+   * Deletes the Keepalived and scheduler manifests on `masters`, and disables the kubelet on `host`. Unlike an injected fault,
+   * this cannot be cleared: it stays until a repair.
    */
   'practice.damage': call(z.strictObject({ dir: path, masters: z.array(host).max(7), host }), nothing),
+  /** Clears an injected fault. */
   'practice.mend': call(z.strictObject({ dir: path, host, fault: practiceFault }), nothing),
 };

@@ -5,11 +5,12 @@ import { question } from './hosts.ts';
 import { path } from './scalars.ts';
 import { synced } from '../cluster/synced.ts';
 
-/** The lost or stale workspace of an existing cluster. */
+/** Calls that recover the lost or stale workspace of an existing cluster. */
 export const recovery = {
   /**
-   * Makes a new workspace that of the cluster which the hosts of its draft belong to. One master and its login are enough. Changes nothing on
-   * the hosts. @throws `recover.*`
+   * Rebuilds a cluster's workspace, in a new one, from the hosts in its draft. One master and its login are enough. Changes
+   * nothing on the hosts.
+   * @throws `recover.*`
    */
   'recovery.start': stream(
     z.strictObject({

@@ -7,8 +7,8 @@ const input = z.strictObject({ dir: path, discardEdits: z.boolean() });
 
 /** Repairs what the health check finds, with the deployed bundle if its file is still there. Needs no API server. */
 export const repair = {
-  /** The steps, and as warnings the findings; a manual edit has its diff as evidence. Changes nothing. */
+  /** Plans the repair. The health findings are its warnings; a manual edit has its diff as evidence. Changes nothing. */
   'repair.preview': stream(input, operationPreview),
-  /** Starts a repair as a run, and returns at once. It is not resumed, but started again. */
+  /** Starts a repair as a run, and returns at once. An interrupted repair is restarted, not resumed. */
   'repair.begin': call(input, z.strictObject({ run: z.string() })),
 };

@@ -8,17 +8,17 @@ import { question } from './hosts.ts';
 import { instant, nothing, path, runOutcome } from './scalars.ts';
 
 const run = z.string().min(1).max(64);
-const which = z.strictObject({ dir: path, run });
-/** What the time limits of this run are multiplied by, for slow hosts. */
-const limits = { timeoutFactor: timeoutFactor.optional() };
+const runRef = z.strictObject({ dir: path, run });
+/** The multiplier for this run's timeouts, for slow hosts. */
+const timeouts = { timeoutFactor: timeoutFactor.optional() };
 
 export const runSummary = z.strictObject({
   id: run,
   /** Absent in runs of earlier versions. */
   operation: runOperation.optional(),
-  /** Which titles of the operation it has, if not the usual ones. */
+  /** The variant of the operation, which selects its titles; absent for the default. */
   variant: z.string().optional(),
-  /** The nodes that it is about, and the name of the backup that it makes. */
+  /** The run's target nodes, and the name of the backup that it creates. */
   nodes: z.array(z.string()).optional(),
   backup: z.string().optional(),
   startedAt: instant,
@@ -38,7 +38,7 @@ export const followed = z.discriminatedUnion('type', [
    */
   z.strictObject({ type: z.literal('events'), events: z.array(runEvent) }),
   z.strictObject({ type: z.literal('question'), question }),
-  /** Whether the run starts no further steps for now; sent first, and with each change. */
+  /** Whether the run is paused; sent first, and on each change. */
   z.strictObject({ type: z.literal('paused'), paused: z.boolean() }),
   /** What the engine does before the first step. */
   z.strictObject({
@@ -48,20 +48,20 @@ export const followed = z.discriminatedUnion('type', [
 ]);
 export type Followed = z.infer<typeof followed>;
 
-/** Runs. They continue in the engine whether or not an interface is connected. */
+/** Calls that start, control and follow runs. A run continues in the engine whether or not a UI is connected. */
 export const runs = {
   /** Starts a run and returns at once. A cluster has one run at a time. */
   'runs.start': call(
-    z.strictObject({ dir: path, spec: z.string(), accepted: z.array(acceptance), ...limits }),
+    z.strictObject({ dir: path, spec: z.string(), accepted: z.array(acceptance), ...timeouts }),
     z.strictObject({ run }),
   ),
   /**
-   * Runs every test of a cluster that was deployed, including those that start pods. If something would have to be changed, the run
+   * Runs every health check of a deployed cluster, including those that start pods. If something would have to be changed, the run
    * reports that and changes nothing. @throws `engine.nothing-to-resume`, `engine.no-package`
    */
-  'runs.verify': call(z.strictObject({ dir: path, ...limits }), z.strictObject({ run })),
+  'runs.verify': call(z.strictObject({ dir: path, ...timeouts }), z.strictObject({ run })),
   /**
-   * Starts a new run with the spec, bundle and acceptances of the latest one. Finished work is recognised on the hosts. The steps
+   * Starts a new run with the spec, bundle and accepted findings of the latest one. Finished work is recognised on the hosts. The steps
    * in `skip` failed in the latest run and are skipped from now on, like those skipped before. A reset or a restore that was cancelled, or is
    * older than an hour, needs the cluster's name in `confirm`. @throws `run.cannot-skip`, `reset.not-named`, `restore.not-named`
    */
@@ -71,7 +71,7 @@ export const runs = {
       skip: z.array(z.string().max(600)).max(1000).optional(),
       confirm: z.string().max(300).optional(),
       skipBackup: z.boolean().optional(),
-      ...limits,
+      ...timeouts,
     }),
     z.strictObject({ run }),
   ),
@@ -80,16 +80,16 @@ export const runs = {
    * has no steps, and its last event says why. An interrupted run has no last event.
    */
   'runs.follow': stream(
-    which.extend({
+    runRef.extend({
       withEarlier: z.boolean().optional().describe('adds the steps that earlier attempts of a deployment have finished'),
     }),
     followed,
   ),
   'runs.list': call(z.strictObject({ dir: path }), z.array(runSummary)),
   /** Starts no further steps; running steps continue. */
-  'runs.pause': call(which, nothing),
-  'runs.continue': call(which, nothing),
-  'runs.cancel': call(which, nothing),
+  'runs.pause': call(runRef, nothing),
+  'runs.continue': call(runRef, nothing),
+  'runs.cancel': call(runRef, nothing),
   /** The output of a step: `count` lines starting at `from`; `total` is the number of lines so far. */
   'runs.log': call(
     z.strictObject({ dir: path, run, step: z.string(), from: z.int().min(0), count: z.int().min(1).max(5000) }),

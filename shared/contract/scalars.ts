@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** Empty input, or an empty answer. */
+/** Empty input, or an empty response. */
 export const nothing = z.strictObject({});
 /** A path on the engine's machine. */
 export const path = z.string().min(1).max(4096);

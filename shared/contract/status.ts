@@ -7,10 +7,10 @@ import { question } from './hosts.ts';
 import { host, path } from './scalars.ts';
 import { nodeDetails, serviceLogs } from '../cluster/node-details.ts';
 
-const asking = z.strictObject({ type: z.literal('question'), question });
+const questionEvent = z.strictObject({ type: z.literal('question'), question });
 
 export const seenStatus = z.discriminatedUnion('type', [
-  asking,
+  questionEvent,
   z.strictObject({ type: z.literal('status'), status: clusterStatus }),
 ]);
 
@@ -25,24 +25,24 @@ export const scanned = z.strictObject({
 });
 export type Scanned = z.infer<typeof scanned>;
 
-/** The state of an existing cluster. */
+/** Calls that read the status of an existing cluster. */
 export const status = {
   /**
-   * Asks all hosts of the latest deployment, at first and then every few seconds until the stream is left; changes nothing. All
-   * streams of a cluster share one connection to each host and one look at a time.
+   * Polls all hosts of the latest deployment every few seconds until the stream is closed; changes nothing. All streams of a
+   * cluster share one connection per host and one poll at a time.
    * @throws `workspace.broken` before the first deployment
    */
   'status.look': stream(z.strictObject({ dir: path }), seenStatus),
   /** The conditions, system pods and events of a node, from the API server on the master `via`. */
   'status.node': stream(
     z.strictObject({ dir: path, node: host, via: host }),
-    z.discriminatedUnion('type', [asking, z.strictObject({ type: z.literal('details'), details: nodeDetails })]),
+    z.discriminatedUnion('type', [questionEvent, z.strictObject({ type: z.literal('details'), details: nodeDetails })]),
   ),
   /** The last lines of a service's log on a node. Needs no API server. */
   'status.log': stream(
     z.strictObject({ dir: path, node: host, service: z.enum(serviceLogs) }),
-    z.discriminatedUnion('type', [asking, z.strictObject({ type: z.literal('log'), lines: z.array(z.string()) })]),
+    z.discriminatedUnion('type', [questionEvent, z.strictObject({ type: z.literal('log'), lines: z.array(z.string()) })]),
   ),
-  /** Compares the nodes with the benchmark, and keeps the result for the report. Changes nothing on them. */
-  'status.scan': stream(z.strictObject({ dir: path }), z.discriminatedUnion('type', [asking, scanned])),
+  /** Runs the CIS scan on the nodes, and stores the result for the report. Changes nothing on them. */
+  'status.scan': stream(z.strictObject({ dir: path }), z.discriminatedUnion('type', [questionEvent, scanned])),
 };

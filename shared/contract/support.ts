@@ -7,7 +7,7 @@ import { path } from './scalars.ts';
 /** Support bundles. */
 export const support = {
   /**
-   * Writes the latest runs, the state of the cluster, and the facts and logs of the hosts that answer into one zip in the workspace's
+   * Writes the latest runs, the state of the cluster, and the facts and logs of the reachable hosts into one zip in the workspace's
    * `exports`, without secrets. @throws `vault.locked`
    */
   'support.make': stream(

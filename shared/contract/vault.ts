@@ -11,9 +11,9 @@ export const vault = {
       state: z.enum(['plain', 'locked', 'unlocked']),
       /** The number of secrets; absent while it is locked. */
       secrets: z.int().min(0).optional(),
-      /** What can unlock it besides its passphrase. */
+      /** The ways to unlock the vault other than its passphrase. */
       protectors: z.array(z.string()),
-      /** The keyring of the operating system that can unlock it on this machine; absent if there is none. */
+      /** The keyring of the operating system that can unlock the vault; absent if there is none. */
       system: z.string().optional(),
       /** `at` is ISO 8601, `by` is `user@machine`. */
       handedOver: z.array(z.strictObject({ at: z.string(), by: z.string(), to: z.string(), secrets: z.int() })),
@@ -28,7 +28,7 @@ export const vault = {
   /** Unlocks the vault with the operating system's keyring; false if that does not have its key. */
   'vault.unlockBySystem': call(z.strictObject({ dir: path }), z.strictObject({ opened: z.boolean() })),
   /**
-   * Copies the workspace for somebody else, with a vault under their passphrase; `to` must be empty or not exist. Erases nothing.
+   * Copies the workspace for a recipient, with the vault under their passphrase; `to` must be empty or not exist. Erases nothing.
    */
   'vault.handOver': call(
     z.strictObject({ dir: path, to: path, passphrase: z.string().min(1) }),

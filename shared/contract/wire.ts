@@ -1,19 +1,17 @@
 import { z } from 'zod';
 import { problem } from '../problems/problem-schema.ts';
 
-/** One end of a channel between interface and engine: whole messages of JSON data, in order. */
+/** One end of a channel between the UI and the engine: whole messages of JSON data, in order. */
 export interface Port {
   readonly send: (message: unknown) => void;
   /** Receives every message from the other side; called once. */
-  readonly onMessage: (take: (message: unknown) => void) => void;
+  readonly onMessage: (listener: (message: unknown) => void) => void;
   /** Called once when the channel has ended, whichever side ended it. */
-  readonly onClose: (ended: () => void) => void;
+  readonly onClose: (listener: () => void) => void;
   readonly close: () => void;
 }
 
-/**
- * How many items of a stream may be unacknowledged. A fast engine then waits for a slow interface, and neither fills its memory.
- */
+/** How many items of a stream may be unacknowledged. This backpressure bounds memory when the engine is faster than the UI. */
 export const itemsUnderWay = 16;
 
 /** How many requests may be open on one channel. */
@@ -22,12 +20,12 @@ export const questionsAtOnce = 256;
 /** The id of a request, unique among the open requests of a channel. */
 const id = z.int().min(0);
 
-/** Messages from the interface. Only their outer form is checked here: `input` is checked with the schema of its `name`. */
+/** Messages from the UI. Only their envelope is checked here: `input` is checked with the schema of its `name`. */
 export const fromRenderer = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('ask'), id, name: z.string().max(64), input: z.unknown() }),
-  /** One item of a stream was processed, so one more may be sent. */
+  /** Acknowledges one item of a stream, so that one more may be sent. */
   z.strictObject({ type: z.literal('took'), id }),
-  /** Cancels a request. No answer follows, except one that was already sent. */
+  /** Cancels a request. No response follows, except one that was already sent. */
   z.strictObject({ type: z.literal('cancel'), id }),
 ]);
 export type FromRenderer = z.infer<typeof fromRenderer>;

@@ -12,8 +12,8 @@ if (!release) throw new Error('the catalogue knows the fixture');
 const { coredns, pause, etcd } = kubeadmTags(release);
 const tags: Readonly<Record<string, string>> = { coredns, pause, etcd };
 
-/** A bundle as `bundle build` makes it: kubeadm's tags, and programs of the right version. */
-const whole: BundleManifest = {
+/** A bundle as `bundle build` creates it: kubeadm's tags, and binaries of the right version. */
+const complete: BundleManifest = {
   ...bundleOf(spec),
   parts: bundleOf(spec).parts.map((part): BundlePart => {
     if (part.kind === 'binary') return { ...part, version: spec.kubernetes.version };
@@ -24,11 +24,14 @@ const whole: BundleManifest = {
   }),
 };
 const hosts = inventoryOf(spec, factsOfAll(spec)).hosts;
-const without = (lost: (part: BundlePart) => boolean): BundleManifest => ({
-  ...whole,
-  parts: whole.parts.filter((part) => !lost(part)),
+const without = (isRemoved: (part: BundlePart) => boolean): BundleManifest => ({
+  ...complete,
+  parts: complete.parts.filter((part) => !isRemoved(part)),
 });
-const changed = (change: (part: BundlePart) => BundlePart): BundleManifest => ({ ...whole, parts: whole.parts.map(change) });
+const mapParts = (change: (part: BundlePart) => BundlePart): BundleManifest => ({
+  ...complete,
+  parts: complete.parts.map(change),
+});
 const named = (text: string) => (part: BundlePart) => part.name.includes(text);
 const debianPackage: BundlePart = {
   kind: 'os-package',
@@ -43,60 +46,60 @@ const debianPackage: BundlePart = {
 
 describe('checking a bundle', () => {
   it('finds nothing wrong if it is complete', () => {
-    expect(diagnose(whole, spec, hosts)).toEqual([]);
+    expect(diagnose(complete, spec, hosts)).toEqual([]);
   });
 
   it.each([
     ['an image of the control plane', without(named('kube-apiserver')), 'bundle.part-missing'],
-    ['the image of the pod network', without(named('flannel-cni-plugin')), 'bundle.part-missing'],
+    ['a CNI image', without(named('flannel-cni-plugin')), 'bundle.part-missing'],
     ['etcd’s image', without(named('registry.k8s.io/etcd')), 'bundle.part-missing'],
     [
       'the pause image under another tag',
-      changed((p) => (named('/pause')(p) ? { ...p, name: 'registry.k8s.io/pause:3.6' } : p)),
+      mapParts((p) => (named('/pause')(p) ? { ...p, name: 'registry.k8s.io/pause:3.6' } : p)),
       'doctor.image-tag',
     ],
     [
       'CoreDNS under another tag',
-      changed((p) => (named('/coredns')(p) ? { ...p, name: 'registry.k8s.io/coredns/coredns:v1.0.0' } : p)),
+      mapParts((p) => (named('/coredns')(p) ? { ...p, name: 'registry.k8s.io/coredns/coredns:v1.0.0' } : p)),
       'doctor.image-tag',
     ],
     ['the container runtime', without((p) => p.name === 'containerd'), 'bundle.part-missing'],
     ['a CNI plugin', without(named('cni-portmap')), 'bundle.part-missing'],
     [
       'a kubelet of the right version',
-      changed((p) => (p.name === 'kubelet' ? { ...p, version: '1.34.3' } : p) as BundlePart),
+      mapParts((p) => (p.name === 'kubelet' ? { ...p, version: '1.34.3' } : p) as BundlePart),
       'doctor.program-version',
     ],
     [
-      'packages for a system that is there',
-      { ...whole, parts: [...whole.parts, { ...debianPackage, os: 'rocky9' }] },
+      "OS packages for the hosts' system",
+      { ...complete, parts: [...complete.parts, { ...debianPackage, os: 'rocky9' }] },
       'doctor.system-missing',
     ],
-    ['the version', { ...whole, kubernetes: '1.33.1' }, 'bundle.version-missing'],
-  ])('reports that it lacks %s', (_, manifest: BundleManifest, code) => {
-    const found = diagnose(manifest, spec, hosts);
-    expect(found.map((one) => one.code)).toEqual([code]);
+    ['the Kubernetes version', { ...complete, kubernetes: '1.33.1' }, 'bundle.version-missing'],
+  ])('reports a missing or wrong part: %s', (_, manifest: BundleManifest, code) => {
+    const problems = diagnose(manifest, spec, hosts);
+    expect(problems.map((one) => one.code)).toEqual([code]);
   });
 
   it('checks every architecture of the hosts', () => {
     const [first, ...rest] = hosts;
     if (!first) throw new Error('no hosts');
-    const found = diagnose(whole, spec, [{ ...first, arch: 'arm64' }, ...rest]);
-    expect(found.length).toBe(whole.parts.length);
-    expect(new Set(found.map((one) => one.params['arch']))).toEqual(new Set(['arm64']));
+    const problems = diagnose(complete, spec, [{ ...first, arch: 'arm64' }, ...rest]);
+    expect(problems.length).toBe(complete.parts.length);
+    expect(new Set(problems.map((one) => one.params['arch']))).toEqual(new Set(['arm64']));
   });
 
   it('names the hosts that cannot run this Kubernetes', () => {
     const old = hosts.map((host) => (host.name === 'm2' ? { ...host, kernel: '3.10.0-1160.el7' } : host));
-    expect(diagnose(whole, spec, old)).toMatchObject([{ code: 'doctor.host-limit', host: 'm2', params: { of: 'kernel' } }]);
+    expect(diagnose(complete, spec, old)).toMatchObject([{ code: 'doctor.host-limit', host: 'm2', params: { of: 'kernel' } }]);
     const join = { nodeRegistration: { ignorePreflightErrors: ['SystemVerification'] } };
-    expect(diagnose(whole, { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, join } } }, old)).toEqual([]);
+    expect(diagnose(complete, { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, join } } }, old)).toEqual([]);
   });
 
   it('accepts the kernel of RHEL 8, about which kubeadm only warns', () => {
     expect(
       diagnose(
-        whole,
+        complete,
         spec,
         hosts.map((host) => ({ ...host, kernel: '4.18.0-553.el8' })),
       ),
@@ -104,7 +107,7 @@ describe('checking a bundle', () => {
   });
 
   it('suggests the command that builds a complete bundle', () => {
-    const manifest = { ...whole, parts: [...whole.parts, debianPackage] };
+    const manifest = { ...complete, parts: [...complete.parts, debianPackage] };
     const [first, ...rest] = hosts;
     if (!first) throw new Error('no hosts');
     const inventory = inventoryOf(spec, factsOfAll(spec));
@@ -118,22 +121,26 @@ describe('checking a bundle', () => {
     const [first, ...rest] = hosts;
     if (!first) throw new Error('no hosts');
     const mixed = [{ ...first, os: { id: 'rocky', version: '9.4' } }, ...rest];
-    const wanting = { ...spec, packages: ['conntrack', 'rocky9/conntrack-tools'] };
-    const held = { ...whole, parts: [...whole.parts, debianPackage] };
-    expect(diagnose(held, { ...spec, packages: ['debian12/conntrack'] }, mixed)).toEqual([]);
-    expect(diagnose(held, wanting, mixed).map(({ code, params }) => [code, params['system'], params['package']])).toEqual([
+    const specWithPackages = { ...spec, packages: ['conntrack', 'rocky9/conntrack-tools'] };
+    const bundleWithPackage = { ...complete, parts: [...complete.parts, debianPackage] };
+    expect(diagnose(bundleWithPackage, { ...spec, packages: ['debian12/conntrack'] }, mixed)).toEqual([]);
+    expect(
+      diagnose(bundleWithPackage, specWithPackages, mixed).map(({ code, params }) => [code, params['system'], params['package']]),
+    ).toEqual([
       ['doctor.package-missing', 'rocky9', 'conntrack'],
       ['doctor.package-missing', 'rocky9', 'conntrack-tools'],
     ]);
-    const inventory = { ...inventoryOf(wanting, factsOfAll(spec)), hosts: mixed };
-    expect(remedyOf(held, inventory, wanting).join(' ')).toContain(
+    const inventory = { ...inventoryOf(specWithPackages, factsOfAll(spec)), hosts: mixed };
+    expect(remedyOf(bundleWithPackage, inventory, specWithPackages).join(' ')).toContain(
       '--os debian12,rocky9 --package conntrack,rocky9/conntrack-tools',
     );
   });
 
-  it('checks for the registry program if the spec has a registry on the masters', () => {
-    const withOne = clusterSpec.parse({ ...spec, registry: { kind: 'cluster' } });
-    expect(diagnose(whole, withOne, hosts)).toMatchObject([{ code: 'bundle.part-missing', params: { part: 'registry' } }]);
-    expect(remedyOf(whole, inventoryOf(spec, factsOfAll(spec)), withOne)).toContain('--registry');
+  it('checks for the registry binary if the spec has a registry on the masters', () => {
+    const specWithRegistry = clusterSpec.parse({ ...spec, registry: { kind: 'cluster' } });
+    expect(diagnose(complete, specWithRegistry, hosts)).toMatchObject([
+      { code: 'bundle.part-missing', params: { part: 'registry' } },
+    ]);
+    expect(remedyOf(complete, inventoryOf(spec, factsOfAll(spec)), specWithRegistry)).toContain('--registry');
   });
 });

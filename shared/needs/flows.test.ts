@@ -6,7 +6,7 @@ import { flowsTo } from './flows.ts';
 const flows = (role: 'master' | 'worker', spec: ClusterSpec) =>
   flowsTo(role, spec, 2222).map(({ protocol, port = '', clients }) => `${protocol} ${port} from ${clients.who.join(', ')}`);
 
-test('masters receive the API from anybody, and etcd and VRRP only from each other', () => {
+test('masters accept API traffic from anywhere, and etcd and VRRP only from each other', () => {
   expect(flows('worker', specOf())).toEqual(['tcp 10250 from nodes, pods', 'udp 8472 from nodes']);
   expect(flows('master', specOf())).toEqual([
     ...flows('worker', specOf()),
@@ -17,7 +17,7 @@ test('masters receive the API from anybody, and etcd and VRRP only from each oth
   ]);
 });
 
-test('what the spec chooses besides has its own', () => {
+test('a registry, NTP and SSH between nodes add their own flows, and an external endpoint needs no VRRP', () => {
   const spec = clusterSpec.parse({
     ...specOf(),
     endpoint: { kind: 'external', address: '10.0.0.5' },

@@ -17,20 +17,20 @@ export function flowsTo(role: Role, spec: ClusterSpec, sshPort: number): readonl
   return [
     ...ports,
     ...(role === 'master' && endpointOf(endpoint).vrrp
-      ? [{ protocol: 'vrrp', clients: { who: ['masters'], why: whoHasAddress } } as const]
+      ? [{ protocol: 'vrrp', clients: { who: ['masters'], why: vrrpReason } } as const]
       : []),
     ...(networkOf(network.plugin).ipip === true
-      ? [{ protocol: 'ipip', clients: { who: ['nodes'], why: betweenPods } } as const]
+      ? [{ protocol: 'ipip', clients: { who: ['nodes'], why: ipipReason } } as const]
       : []),
-    // another master takes this over when the first one leaves
+    // open on every master, because another one serves time when the first is removed
     ...(role === 'master' && time.source === 'first-master'
-      ? [{ protocol: 'udp', port: 123, clients: { who: ['nodes'], why: asksTime } } as const]
+      ? [{ protocol: 'udp', port: 123, clients: { who: ['nodes'], why: ntpReason } } as const]
       : []),
-    ...(mutualTrust ? [{ protocol: 'tcp', port: sshPort, clients: { who: ['nodes'], why: logsIn } } as const] : []),
+    ...(mutualTrust ? [{ protocol: 'tcp', port: sshPort, clients: { who: ['nodes'], why: sshReason } } as const] : []),
   ];
 }
 
-const whoHasAddress = { en: 'VRRP: which master has the VIP', zh: 'VRRP：决定虚拟 IP 在哪台 master 上' };
-const betweenPods = { en: 'traffic between pods (IPIP)', zh: 'Pod 之间的通信（IPIP）' };
-const asksTime = { en: 'NTP: time from the first master', zh: 'NTP：向第一台 master 对时' };
-const logsIn = { en: 'SSH between nodes', zh: '节点之间的 SSH' };
+const vrrpReason = { en: 'VRRP: which master has the VIP', zh: 'VRRP：决定虚拟 IP 在哪台 master 上' };
+const ipipReason = { en: 'traffic between pods (IPIP)', zh: 'Pod 之间的通信（IPIP）' };
+const ntpReason = { en: 'NTP: time from the first master', zh: 'NTP：向第一台 master 对时' };
+const sshReason = { en: 'SSH between nodes', zh: '节点之间的 SSH' };

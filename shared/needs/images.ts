@@ -5,9 +5,9 @@ import type { BundleManifest } from '../model/bundle.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
 /**
- * The images of the pod network and of the applications, by repository or name.
- * @param bundle with their manifests, which name them; without the bundle those are left out
- * @param running the images of an existing cluster: where its pod network has another tag, a node that joins needs that one
+ * The images of the CNI and the applications, by repository or name.
+ * @param bundle provides the manifests that name the images; without it, those images are omitted
+ * @param running the images of an existing cluster: if its CNI has another tag, a joining node needs that one
  * @throws {ProblemError} `bundle.manifest-lacking`, `bundle.manifest-unfit`
  */
 export function podImages(
@@ -17,32 +17,32 @@ export function podImages(
 ): readonly string[] {
   const { manifest } = networkOf(network.plugin);
   const needed = manifest && bundle ? podsIn(bundle, manifest).images : repositoriesOf(network.plugin.kind);
-  const repositoryIn = (name: string) => name.replace(/:[^/:]+$/, '');
-  const ofNetwork = needed.map((name) => running.find((one) => repositoryIn(one) === repositoryIn(name)) ?? name);
-  return [...new Set([...ofNetwork, ...(bundle ? applications.flatMap((one) => applicationOf(one).images(bundle)) : [])])];
+  const stripTag = (name: string) => name.replace(/:[^/:]+$/, '');
+  const cniImages = needed.map((name) => running.find((one) => stripTag(one) === stripTag(name)) ?? name);
+  return [...new Set([...cniImages, ...(bundle ? applications.flatMap((one) => applicationOf(one).images(bundle)) : [])])];
 }
 
 /**
  * The images that a node needs, by repository or name: those of its roles, and those of pods that may be scheduled on it.
- * @param ofPods the images of the pod network and of the applications
+ * @param workloadImages the images of the CNI and the applications
  */
 export function imagesOf(
   node: { readonly master: boolean },
   spec: ClusterSpec,
-  ofPods: readonly string[] = podImages(spec),
+  workloadImages: readonly string[] = podImages(spec),
 ): readonly string[] {
   const { etcd, endpoint } = spec;
   const { runsOn = 'masters' } = choiceOf(endpointChoices, endpoint.kind);
-  const ofEndpoint = runsOn === (node.master ? 'masters' : 'workers') ? repositoriesOf(endpoint.kind) : [];
-  const everywhere = [r.pause, r.proxy, ...ofPods, r.coredns, r.busybox];
-  if (!node.master) return [...everywhere, ...ofEndpoint];
+  const endpointImages = runsOn === (node.master ? 'masters' : 'workers') ? repositoriesOf(endpoint.kind) : [];
+  const commonImages = [r.pause, r.proxy, ...workloadImages, r.coredns, r.busybox];
+  if (!node.master) return [...commonImages, ...endpointImages];
   return [
     r.apiServer,
     r.controllerManager,
     r.scheduler,
-    ...everywhere,
+    ...commonImages,
     ...(etcd.topology === 'stacked' ? [r.etcd] : []),
-    ...ofEndpoint,
+    ...endpointImages,
   ];
 }
 

@@ -11,19 +11,19 @@ export const inventoryOf = (spec: ClusterSpec, facts: ReadonlyMap<string, HostFa
   kubernetes: spec.kubernetes.version,
   network: spec.network.plugin.kind,
   packages: [...spec.packages],
-  hosts: [...facts].map(([name, { arch: machine, os, kernel, cgroup }]) => ({
+  hosts: [...facts].map(([name, { arch: hostArch, os, kernel, cgroup }]) => ({
     name,
-    arch: machine,
+    arch: hostArch,
     os: { id: os.id, version: os.version },
     kernel,
     cgroup,
   })),
 });
 
-/** The text of an inventory file. */
-export const inventoryText = (found: Inventory): string => `${JSON.stringify(found, undefined, 2)}\n`;
+/** Serialises an inventory. */
+export const inventoryText = (value: Inventory): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
-/** Parses it. @param path the file's name, for errors @throws {ProblemError} `doctor.inventory-unusable` */
+/** Parses an inventory file. @param path the file's name, for errors @throws {ProblemError} `doctor.inventory-unusable` */
 export function parseInventory(text: string, path: string): Inventory {
   const unusable = (reason: string) => new ProblemError(problem('doctor.inventory-unusable', { path, reason }));
   let document: unknown;
@@ -32,9 +32,9 @@ export function parseInventory(text: string, path: string): Inventory {
   } catch {
     throw unusable('not JSON');
   }
-  const read = inventory.safeParse(document);
-  if (read.success) return read.data;
-  const [issue] = read.error.issues;
+  const parsed = inventory.safeParse(document);
+  if (parsed.success) return parsed.data;
+  const [issue] = parsed.error.issues;
   throw unusable([...(issue?.path.map(String) ?? []), issue?.message ?? ''].join(': ').slice(0, 200));
 }
 

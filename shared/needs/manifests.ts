@@ -4,18 +4,22 @@ import type { BundleManifest } from '../model/bundle.ts';
 import { type Problem, problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
-/** What is wrong with the manifests and charts that a spec wants from the bundle. */
+/** Checks the manifests and charts that a spec needs from the bundle. */
 export const manifestProblems = (bundle: BundleManifest, spec: ClusterSpec): readonly Problem[] => [
-  ...ofNetwork(bundle, spec),
+  ...checkCniManifest(bundle, spec),
   ...spec.applications.flatMap((one) => applicationOf(one).faults(bundle)),
 ];
 
-function ofNetwork(bundle: BundleManifest, { endpoint, network }: ClusterSpec): readonly Problem[] {
+function checkCniManifest(bundle: BundleManifest, { endpoint, network }: ClusterSpec): readonly Problem[] {
   const { manifest, namespaces } = networkOf(network.plugin);
   if (manifest === undefined) return [];
   const faults = manifestFaults({ bundle, endpoint, podSubnet: network.podSubnet, nodes: [] }, manifest);
   if (faults.length > 0) return faults;
   const { file } = manifest;
-  const found = podsIn(bundle, manifest).namespaces.filter((name) => !['kube-system', ...namespaces].includes(name));
-  return found.length === 0 ? [] : [problem('check.network-namespace', { file, found, named: namespaces[0] ?? 'kube-system' })];
+  const undeclaredNamespaces = podsIn(bundle, manifest).namespaces.filter(
+    (name) => !['kube-system', ...namespaces].includes(name),
+  );
+  return undeclaredNamespaces.length === 0
+    ? []
+    : [problem('check.network-namespace', { file, found: undeclaredNamespaces, named: namespaces[0] ?? 'kube-system' })];
 }

@@ -7,7 +7,7 @@ import { kubeadmTags, type Release, tags } from '../catalog/releases.ts';
 export interface PublishedImage {
   /** With its tag. */
   readonly name: string;
-  /** Where it is published, if that is another name. */
+  /** The upstream name, if it differs from `name`. */
   readonly from?: string;
   /** SPDX's identifier. */
   readonly licence: string;
@@ -18,13 +18,12 @@ const image = (repository: string, tag: string, licence = 'Apache-2.0'): Publish
   licence,
 });
 
-/** Those of a component's images that are published. */
+/** Selects the images of a component that are published upstream. */
 export const publishedOf = (images: readonly ComponentImage[]): PublishedImage[] =>
   images.flatMap(({ repository, published }) => (published ? [image(repository, published.tag, published.licence)] : []));
 
 /**
- * The published images of a cluster with this version: kubeadm's, those of the pod network and of every kind of endpoint, and
- * those that the tests run.
+ * The upstream images for a cluster of this version: those of kubeadm, the CNI, every kind of endpoint, and the health checks.
  */
 export function publishedImages(release: Release & { readonly patch: number }, network: NetworkId): PublishedImage[] {
   const { etcd, coredns, pause } = kubeadmTags(release);

@@ -5,7 +5,7 @@ import type { HostFacts } from '../model/facts.ts';
 import { type Problem, problem } from '../problems/problem.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
-/** A chosen pod network or add-on, with its requirements. */
+/** A selected CNI or add-on, with its requirements. */
 export interface Chosen {
   readonly group: 'network' | 'add-on';
   readonly id: string;
@@ -31,12 +31,12 @@ export const componentsOf = ({ network, applications }: Pick<ClusterSpec, 'netwo
 export const unmetRequirements = (components: readonly Chosen[], kubernetes: string, hosts: readonly KnownHost[]): Problem[] =>
   components.flatMap((one) => [...unmetByVersion(one, kubernetes), ...hosts.flatMap((host) => unmetByHost(one, host))]);
 
-export function unmetByVersion({ group, id, requires }: Chosen, found: string): Problem[] {
-  // what is no version at all is refused where it is read
-  if (requires.kubernetes === undefined || !/^\d+\.\d+/.test(found)) return [];
+export function unmetByVersion({ group, id, requires }: Chosen, version: string): Problem[] {
+  // an invalid version is rejected where it is parsed
+  if (requires.kubernetes === undefined || !/^\d+\.\d+/.test(version)) return [];
   const { min: needs, max, outside } = requires.kubernetes;
-  if (!older(found, needs) && (max === undefined || !older(max, minorOf(found)))) return [];
-  const range = { found, needs, ...(max !== undefined && { max }) };
+  if (!older(version, needs) && (max === undefined || !older(max, majorMinor(version)))) return [];
+  const range = { found: version, needs, ...(max !== undefined && { max }) };
   return [
     group === 'network'
       ? problem('check.network-version', { network: id, ...range })
@@ -44,7 +44,7 @@ export function unmetByVersion({ group, id, requires }: Chosen, found: string): 
   ];
 }
 
-const minorOf = (version: string): string => version.split('.', 2).join('.');
+const majorMinor = (version: string): string => version.split('.', 2).join('.');
 
 export function unmetByHost({ group, id, requires }: Chosen, { name: host, kernel, cpuLevel }: KnownHost): Problem[] {
   const problems: Problem[] = [];

@@ -5,12 +5,15 @@ import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { imagesOf, repositoriesOf } from './images.ts';
 import { etcdProgram, etcdToolPrograms, kubernetesPrograms } from '../catalog/programs.ts';
 
-/** Everything that a spec needs from a bundle. @param ofPods the images of the pod network and of the applications */
-export const wantedOf = (spec: ClusterSpec, ofPods?: readonly string[]): Wanted => ({
+/** Everything that a spec needs from a bundle. @param workloadImages the images of the CNI and the applications */
+export const wantedOf = (spec: ClusterSpec, workloadImages?: readonly string[]): Wanted => ({
   kubernetes: spec.kubernetes.version,
   arch: spec.arch,
   images: [
-    ...new Set([...[true, false].flatMap((master) => imagesOf({ master }, spec, ofPods)), ...repositoriesOf(spec.endpoint.kind)]),
+    ...new Set([
+      ...[true, false].flatMap((master) => imagesOf({ master }, spec, workloadImages)),
+      ...repositoriesOf(spec.endpoint.kind),
+    ]),
   ],
   binaries: [
     ...runtimeOf(spec.runtime).programs,

@@ -7,17 +7,17 @@ const licence = 'Apache-2.0';
 export const controlPlaneImages = (version: string): string[] =>
   [r.apiServer, r.controllerManager, r.scheduler].map((repository) => `${repository}:v${version}`);
 
-/** The name by which kubeadm knows a version of etcd. */
+/** kubeadm's image name for a version of etcd. */
 export const etcdImage = (version: string): string => `${r.etcd}:${version}-0`;
 
-/** The images of the versions that an upgrade passes through. Kubelets, kube-proxy and CoreDNS skip those. */
+/** The images of an upgrade's intermediate versions. Kubelets, kube-proxy and CoreDNS skip those versions. */
 export const waypointImages = ({ kubernetes, etcd }: Waypoints): PublishedImage[] => [
   ...kubernetes.flatMap(controlPlaneImages).map((name) => ({ name, licence })),
-  // Kubernetes publishes only some versions of etcd; etcd's own image has its programs in the same places
+  // Kubernetes publishes only some versions of etcd; etcd's own image has its binaries at the same paths
   ...(etcd === undefined ? [] : [{ name: etcdImage(etcd), licence, from: `quay.io/coreos/etcd:v${etcd}` }]),
 ];
 
-/** Their programs. Each is the only one that is taken from the catalogue's component of that name. */
+/** The binaries of the intermediate versions. Only this binary is extracted from the catalogue's download of the same name. */
 export const waypointPrograms = ({ kubernetes, etcd }: Waypoints): { readonly name: string; readonly version: string }[] => [
   ...kubernetes.map((version) => ({ name: 'kubeadm', version })),
   ...(etcd === undefined ? [] : [{ name: 'etcd', version: etcd }]),

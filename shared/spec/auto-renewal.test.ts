@@ -3,15 +3,15 @@ import { specOf } from '../../test/fixtures/site.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 import { rules } from './rules.ts';
 
-const usual = specOf();
-const certificates = { ...usual.certificates, autoRenew: true };
-const refusedWith = (change: Partial<ClusterSpec>) =>
-  rules({ ...usual, certificates, ...change }).map(({ params }) => params['why']);
+const baseSpec = specOf();
+const certificates = { ...baseSpec.certificates, autoRenew: true };
+const rejectionReasons = (change: Partial<ClusterSpec>) =>
+  rules({ ...baseSpec, certificates, ...change }).map(({ params }) => params['why']);
 
-test('masters are not asked to renew their certificates where they could not', () => {
-  expect(refusedWith({})).toEqual([]);
-  expect(refusedWith({ hardening: 'strict' })).toEqual(['strict']);
-  expect(refusedWith({ kubernetes: { version: '1.30.1' } })).toEqual(['version']);
+test('rejects automatic certificate renewal with strict hardening, before 1.31, or with a short validity', () => {
+  expect(rejectionReasons({})).toEqual([]);
+  expect(rejectionReasons({ hardening: 'strict' })).toEqual(['strict']);
+  expect(rejectionReasons({ kubernetes: { version: '1.30.1' } })).toEqual(['version']);
   const validity = { authorities: 3650, leaves: 7 };
-  expect(refusedWith({ certificates: { ...certificates, validity } })).toEqual(['short']);
+  expect(rejectionReasons({ certificates: { ...certificates, validity } })).toEqual(['short']);
 });

@@ -53,8 +53,8 @@ export const authentication = z.discriminatedUnion('kind', [
 export type Authentication = z.infer<typeof authentication>;
 
 /**
- * How the user becomes root: already root, with sudo (the password, if it asks for one, is sent to its input), or with `su -`, on
- * a terminal if there is one.
+ * How the user becomes root: already root, with sudo (a password, if it prompts for one, is sent on stdin), or with `su -`, on a
+ * terminal if there is one.
  */
 export const become = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('none') }),
@@ -71,7 +71,7 @@ export const become = z.discriminatedUnion('kind', [
 ]);
 export type Become = z.infer<typeof become>;
 
-/** @param host what the Chinese texts call it */
+/** The schema of a bastion or a jump host. @param host its name in the Chinese texts */
 const hop = (host: string) =>
   z.strictObject({
     address: setting(address, { about: { en: 'its address', zh: `${host}的地址` } }),
@@ -86,8 +86,8 @@ const bastionLogin = z
   .regex(/^(?=.*\{host\})([\w.@/#%+=~-]|\{(host|user|bastion)\}){1,200}$/, as('bastionLogin'));
 
 /**
- * A host through which the others are reached. Most forward connections, and the hosts are logged in to through it. With `login` it does that
- * itself: it takes the host and the account from the login name, and `auth` is for the bastion alone.
+ * The host through which the nodes are reached. Usually it forwards connections, and Barque logs in to the nodes through it. With
+ * `login` the bastion logs in itself: it takes the host and the account from the login name, and `auth` is only for the bastion.
  */
 export const bastion = hop('堡垒机').extend({
   login: setting(bastionLogin.optional(), {
@@ -122,7 +122,7 @@ export const access = z.strictObject({
 });
 export type Access = z.infer<typeof access>;
 
-/** Where the cluster keeps its data: one directory for everything, or a path for each kind. */
+/** The cluster's data directories: one root for everything, or a path for each kind of data. */
 export const storage = z.strictObject({
   root: setting(path.optional(), {
     about: {
@@ -238,7 +238,7 @@ const nodePorts = z
     return from >= 1 && from < to && to <= 65535;
   }, as('portRange'));
 
-/** The networks of pods and of services unless others are chosen: kubeadm's and flannel's own. */
+/** The default pod and service CIDRs, which are those of Flannel and kubeadm. */
 export const defaultNetworks = { podSubnet: '10.244.0.0/16', serviceSubnet: '10.96.0.0/12' } as const;
 
 const networkHint = { en: 'An IPv4 network that is not used at your site', zh: '现场未占用的 IPv4 网段' };
@@ -309,7 +309,7 @@ export const certificates = z.strictObject({
     later: 'never',
     form: { label: { en: 'Key algorithm', zh: '密钥算法' }, draftField: 'certificates.algorithm' },
   }),
-  /** In days from when a certificate is made. No leaf certificate is valid longer than its CA. */
+  /** In days from issuance. A leaf certificate never outlives its CA. */
   validity: z
     .strictObject({
       authorities: setting(days.default(3650), {
@@ -361,7 +361,7 @@ export const certificates = z.strictObject({
 });
 export type CertificatesSpec = z.infer<typeof certificates>;
 
-/** Snapshots of etcd that the masters make by themselves, in turns. They stay on the master that made them, readable by root only. */
+/** Scheduled etcd snapshots, which the masters take in rotation. Each stays on the master that took it, readable only by root. */
 export const backup = z.strictObject({
   interval: setting(z.enum(['1h', '2h', '3h', '4h', '6h', '8h', '12h', '24h']).default('6h'), {
     about: { en: 'the time from one to the next, counted from midnight UTC', zh: '备份间隔，从 UTC 零点起算' },
@@ -372,10 +372,10 @@ export const backup = z.strictObject({
 });
 export type BackupSpec = z.infer<typeof backup>;
 
-/** The most is such that a fault ends before Kubernetes gives up its node and evicts pods. */
+/** The maximum ensures that a fault ends before Kubernetes marks the node as unreachable and evicts its pods. */
 const outageSeconds = z.number(as('outageSeconds')).min(0.5, as('outageSeconds')).max(25, as('outageSeconds'));
 
-/** The budgets of a failover drill. */
+/** The downtime budgets of a failover drill. */
 export const drillBudget = z.strictObject({
   apiSeconds: setting(outageSeconds.default(10), {
     about: { en: 'the longest outage of the API that passes', zh: 'API 允许的最长中断（秒）' },
@@ -436,7 +436,7 @@ const merge = z.strictObject({
   containerd: setting(anyMap, {
     about: { en: "settings of your own for containerd's configuration", zh: '合并到 containerd 配置中的自定义设置' },
     later: 'deploy',
-    // containerd would begin without the images and containers that it has
+    // changing these would make containerd lose its images and containers
     laterInside: {
       root: 'not-yet',
       state: 'not-yet',
@@ -461,7 +461,7 @@ const merge = z.strictObject({
           apiServer: 'reconfigure',
           controllerManager: 'reconfigure',
           scheduler: 'reconfigure',
-          // Barque makes this certificate, from both lists
+          // Barque issues this certificate, from both lists
           'apiServer.certSANs': { with: 'apiServer.extraSans' },
           'etcd.local.extraArgs.quota-backend-bytes': { with: 'etcd.quota' },
         },
@@ -472,7 +472,7 @@ const merge = z.strictObject({
       kubelet: setting(anyMap, {
         about: { en: 'settings of your own for the KubeletConfiguration', zh: '合并到 KubeletConfiguration 中的自定义设置' },
         later: 'reconfigure',
-        // the kubelet does not start with what it has noted under another policy
+        // the kubelet does not start with a checkpoint from another policy
         laterInside: { cpuManagerPolicy: 'not-yet', memoryManagerPolicy: 'not-yet' },
       }),
       kubeProxy: setting(anyMap, {
@@ -552,7 +552,7 @@ export const clusterSpec = z.strictObject({
     about: { en: 'OS packages of the bundle that every node gets', zh: '每个节点都要安装的操作系统软件包，来自离线包' },
     later: 'deploy',
   }),
-  /** Without it a new cluster gets `standard`, and an existing one stays as it is. */
+  /** If absent, a new cluster gets `standard`, and an existing one is left unchanged. */
   hardening: setting(hardeningSchema.optional(), {
     about: {
       en: 'how much is taken away that an attacker could use: [Hardening](handbook/security.md#hardening)',
@@ -591,7 +591,7 @@ export const clusterSpec = z.strictObject({
     },
     later: 'operators-own',
   }),
-  /** One that is no longer listed stays in the cluster. */
+  /** An application that is removed from this list stays in the cluster. */
   applications: setting(z.array(application, as('list')).default([]), {
     about: {
       en: 'what the cluster gets from the bundle, in this order: [Applications](handbook/operations.md#applications)',
@@ -599,7 +599,7 @@ export const clusterSpec = z.strictObject({
     },
     later: 'deploy',
   }),
-  /** `auto` transfers from node to node if that saves at least half a minute at the measured speed of the line. */
+  /** `auto` transfers from node to node if that saves at least half a minute at the measured bandwidth. */
   distribution: setting(z.enum(['auto', 'chain', 'direct']).default('auto'), {
     about: {
       en: 'how files get to the hosts: from your computer to each (`direct`), from node to node (`chain`), or whichever is faster',
@@ -663,10 +663,10 @@ export const clusterSpec = z.strictObject({
       },
     },
   }),
-  /** The site's own settings, merged last into the files that Barque writes. */
+  /** Custom settings, merged last into the configuration files that Barque writes. */
   merge: merge.prefault({}),
 });
-/** What the operator wants. It never contains secrets, only their names. */
+/** The desired state of a cluster. It never contains secrets, only their names. */
 export type ClusterSpec = z.infer<typeof clusterSpec>;
 
 type Paths<T> = T extends readonly unknown[] | string | number | boolean | undefined
@@ -677,6 +677,6 @@ type Paths<T> = T extends readonly unknown[] | string | number | boolean | undef
 /** The path of a setting in the spec or in a node: `network.nodePorts`, `labels`. */
 export type SettingPath = Paths<ClusterSpec> | Paths<NodeSpec>;
 
-/** The settings that no host has, and that take effect without an apply. */
+/** The settings that only affect the operator's machine, and therefore take effect without an apply. */
 export const localSettings = ({ drill }: ClusterSpec): Pick<ClusterSpec, 'drill'> => ({ ...(drill && { drill }) });
 export const withoutLocalSettings = ({ drill: _local, ...applied }: ClusterSpec): ClusterSpec => applied;

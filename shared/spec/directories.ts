@@ -3,40 +3,45 @@ import { problem, type Problem } from '../problems/problem.ts';
 import { resolveStorage } from './resolve.ts';
 
 /**
- * Directories that the system empties: at every start, or after some days (Filesystem Hierarchy Standard; systemd's tmpfiles.d).
+ * Directories that the system empties at every boot, or after some days (Filesystem Hierarchy Standard; systemd's tmpfiles.d).
  */
-const volatile = ['/dev', '/proc', '/run', '/sys', '/tmp', '/var/run', '/var/tmp'];
-const system = ['/bin', '/boot', '/etc', '/lib', '/lib64', '/sbin', '/usr'];
+const volatileDirectories = ['/dev', '/proc', '/run', '/sys', '/tmp', '/var/run', '/var/tmp'];
+const systemDirectories = ['/bin', '/boot', '/etc', '/lib', '/lib64', '/sbin', '/usr'];
 
-const within = (directory: string, above: string): boolean => directory === above || directory.startsWith(`${above}/`);
-const isIn = (directory: string, places: readonly string[]): boolean => places.some((above) => within(directory, above));
+const isWithin = (directory: string, parent: string): boolean => directory === parent || directory.startsWith(`${parent}/`);
+const isWithinAny = (directory: string, parents: readonly string[]): boolean =>
+  parents.some((parent) => isWithin(directory, parent));
 
-type Place = readonly [path: string, directory: string];
+type DirectorySetting = readonly [path: string, directory: string];
 
-/**
- * Checks the directories for data in a spec: none may be emptied by the system, contain files of the system, or be inside another
- * one.
- */
+/** Checks the data directories of a spec: none may be volatile, belong to the operating system, or be nested in another one. */
 export function directories(spec: ClusterSpec): Problem[] {
-  const own = spec.nodes.flatMap((node, i) => (node.storage ? [[`nodes[${i}].storage`, node.storage, node] as const] : []));
-  const said: readonly (readonly [string, Storage, NodeSpec?])[] = [['storage', spec.storage], ...own];
-  return said.flatMap(([at, storage, node]) => {
-    const named = Object.entries(storage).flatMap(([key, directory]): Place[] =>
-      directory === undefined ? [] : [[`${at}.${key}`, directory]],
+  const nodeSections = spec.nodes.flatMap((node, i) =>
+    node.storage ? [[`nodes[${i}].storage`, node.storage, node] as const] : [],
+  );
+  const sections: readonly (readonly [string, Storage, NodeSpec?])[] = [['storage', spec.storage], ...nodeSections];
+  return sections.flatMap(([section, storage, node]) => {
+    const configured = Object.entries(storage).flatMap(([key, directory]): DirectorySetting[] =>
+      directory === undefined ? [] : [[`${section}.${key}`, directory]],
     );
-    return [...named.flatMap(unfit), ...nested(named, Object.values(resolveStorage(spec, node)))];
+    return [...configured.flatMap(checkLocation), ...checkNesting(configured, Object.values(resolveStorage(spec, node)))];
   });
 }
 
-function unfit([path, directory]: Place): Problem[] {
-  const why = isIn(directory, volatile) ? 'volatile' : isIn(directory, system) ? 'system' : undefined;
+function checkLocation([path, directory]: DirectorySetting): Problem[] {
+  const why = isWithinAny(directory, volatileDirectories)
+    ? 'volatile'
+    : isWithinAny(directory, systemDirectories)
+      ? 'system'
+      : undefined;
   return why === undefined ? [] : [problem('spec.directory-unfit', { path, directory, why })];
 }
 
-/** Which of the named directories are equal to, contain or are inside another directory of the node. */
-function nested(named: readonly Place[], all: readonly string[]): Problem[] {
-  const touching = (directory: string) => all.filter((other) => within(directory, other) || within(other, directory)).length;
-  return named
-    .filter(([path, directory]) => !path.endsWith('.root') && all.includes(directory) && touching(directory) > 1)
+/** Reports the configured directories that equal, contain or are inside another data directory of the node. */
+function checkNesting(configured: readonly DirectorySetting[], all: readonly string[]): Problem[] {
+  const countOverlaps = (directory: string) =>
+    all.filter((other) => isWithin(directory, other) || isWithin(other, directory)).length;
+  return configured
+    .filter(([path, directory]) => !path.endsWith('.root') && all.includes(directory) && countOverlaps(directory) > 1)
     .map(([path, directory]) => problem('spec.directory-unfit', { path, directory, why: 'shared' }));
 }

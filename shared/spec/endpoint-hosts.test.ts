@@ -8,7 +8,7 @@ import { draftOf } from './draft/draft-of.ts';
 import { rules } from './rules.ts';
 import { withAccessOf, withoutLogins } from './with-access.ts';
 
-const ownLogin = clusterSpec.parse({
+const specWithDirectorLogin = clusterSpec.parse({
   ...lvsSpec(3),
   directors: [
     { address: '192.168.0.3', port: 2222, nodeAddress: '10.0.0.3', access: { auth: { kind: 'password', secret: 'lb' } } },
@@ -33,23 +33,23 @@ test.each<[string, ClusterSpec, string[]]>([
     { ...lvsSpec(3), nodes: specOf({ masters: 1, workers: 0 }).nodes.map((node) => ({ ...node, name: 'lvs-10-0-0-3' })) },
     ['spec.duplicate'],
   ],
-])('%s', (_, spec, codes) => {
+])('validates a spec with %s', (_, spec, codes) => {
   expect(rules(spec).map(({ code }) => code)).toEqual(codes);
 });
 
-test("a former director is connected to as well, and today's login counts", () => {
-  expect(withEndpointHosts(ownLogin, [lvsSpec(3, 4)]).nodes.slice(4)).toMatchObject([
+test('also connects to a former director, and uses the current login', () => {
+  expect(withEndpointHosts(specWithDirectorLogin, [lvsSpec(3, 4)]).nodes.slice(4)).toMatchObject([
     { name: 'lvs-10-0-0-3', address: '192.168.0.3', port: 2222 },
     { name: 'lvs-10-0-0-4', address: '10.0.0.4', port: 22 },
   ]);
-  expect(withAccessOf(lvsSpec(3, 4), ownLogin).directors?.map(({ port }) => port)).toEqual([2222, 22]);
+  expect(withAccessOf(lvsSpec(3, 4), specWithDirectorLogin).directors?.map(({ port }) => port)).toEqual([2222, 22]);
 });
 
 test("a spec from a host cannot name the operator's secrets for a director", () => {
-  expect(withoutLogins(ownLogin, specOf()).directors?.[0]?.access).toBeUndefined();
+  expect(withoutLogins(specWithDirectorLogin, specOf()).directors?.[0]?.access).toBeUndefined();
 });
 
-test.each([lvsSpec(3, 4), ownLogin])('the wizard keeps the directors of a spec', (spec) => {
+test.each([lvsSpec(3, 4), specWithDirectorLogin])('the wizard keeps the directors of a spec', (spec) => {
   expect(clusterSpec.parse(documentOf(draftOf(spec)).document)).toEqual(spec);
 });
 

@@ -13,7 +13,10 @@ export const listedEndpointHosts = (spec: HostsSetting): readonly EndpointHostSp
 export const endpointHostsSetting = (hosts: readonly EndpointHostSpec[]): HostsSetting =>
   hosts.length === 0 ? {} : { [endpointHostsKey]: [...hosts] };
 
-/** The declaration that the hosts in a spec are held to. If its endpoint has none, that of the first endpoint with hosts. */
+/**
+ * The declaration that a spec's endpoint hosts are validated against: that of its endpoint, or else of the first kind of endpoint
+ * that has hosts.
+ */
 export const declarationFor = ({ kind }: { readonly kind: EndpointId }): DeclaredHosts =>
   declaredHostsOf(kind) ?? declaredHosts[0];
 
@@ -28,7 +31,7 @@ export const endpointHostAddresses = (spec: HostsSetting): string[] => listedEnd
 /** A host's name in steps, problems and the status. */
 export const endpointHostName = (kind: EndpointId, address: string): string => `${kind}-${address.replaceAll('.', '-')}`;
 
-/** The declaration of a host, by its name: a status has no spec, and a former host may belong to another endpoint than today's. */
+/** The declaration of a host, by its name: a status has no spec, and a former host may belong to an earlier kind of endpoint. */
 export const declarationOfHost = (name: string): DeclaredHosts =>
   declaredHosts.find(({ kind }) => name.startsWith(`${kind}-`)) ?? declaredHosts[0];
 
@@ -41,10 +44,10 @@ export const endpointHostRows = (...specs: readonly WithHosts[]): NodeSpec[] =>
         return { ...host, name, roles: [], labels: {}, taints: [] };
       }),
     )
-    .filter(({ name }, at, all) => all.findIndex((one) => one.name === name) === at);
+    .filter(({ name }, index, all) => all.findIndex((one) => one.name === name) === index);
 
-/** A spec to connect with: its endpoint hosts, and those of earlier specs, are among its nodes. */
-export const withEndpointHosts = (spec: ClusterSpec, formerly: readonly WithHosts[] = []): ClusterSpec => ({
+/** Adds the endpoint hosts of a spec, and of earlier specs, to its nodes, so that Barque connects to them too. */
+export const withEndpointHosts = (spec: ClusterSpec, earlierSpecs: readonly WithHosts[] = []): ClusterSpec => ({
   ...spec,
-  nodes: [...spec.nodes, ...endpointHostRows(spec, ...formerly)],
+  nodes: [...spec.nodes, ...endpointHostRows(spec, ...earlierSpecs)],
 });

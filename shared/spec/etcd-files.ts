@@ -19,7 +19,7 @@ export interface EtcdFiles {
   readonly environment: string;
 }
 
-const named = (directory: string, crt: string, key: string): Omit<EtcdFiles, 'environment'> => {
+const certificateLayout = (directory: string, crt: string, key: string): Omit<EtcdFiles, 'environment'> => {
   const pair = (name: string): CertificateFiles => ({
     certificate: `${directory}/${name}${crt}`,
     key: `${directory}/${name}${key}`,
@@ -27,9 +27,9 @@ const named = (directory: string, crt: string, key: string): Omit<EtcdFiles, 'en
   return { directory, ca: `${directory}/ca${crt}`, server: pair('server'), peer: pair('peer'), client: pair('client') };
 };
 
-const all: Record<ClusterSpec['etcd']['files'], EtcdFiles> = {
-  standard: { ...named(layout.etcdPki, '.crt', '.key'), environment: '/etc/etcd/etcd.env' },
-  classic: { ...named(`${layout.kubernetesPki}/etcd`, '.pem', '-key.pem'), environment: '/etc/etcd.env' },
+const layouts: Record<ClusterSpec['etcd']['files'], EtcdFiles> = {
+  standard: { ...certificateLayout(layout.etcdPki, '.crt', '.key'), environment: '/etc/etcd/etcd.env' },
+  classic: { ...certificateLayout(`${layout.kubernetesPki}/etcd`, '.pem', '-key.pem'), environment: '/etc/etcd.env' },
 };
 
-export const etcdFiles = ({ etcd }: Pick<ClusterSpec, 'etcd'>): EtcdFiles => all[etcd.files];
+export const etcdFiles = ({ etcd }: Pick<ClusterSpec, 'etcd'>): EtcdFiles => layouts[etcd.files];

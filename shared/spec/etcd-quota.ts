@@ -11,21 +11,21 @@ const flag = 'quota-backend-bytes';
 export const quotaFlags = ({ etcd: { quota } }: Pick<ClusterSpec, 'etcd'>): Record<string, string> =>
   quota === undefined ? {} : { [flag]: String(bytesOf(quota)) };
 
-const named = z.object({ name: z.string(), value: z.unknown() });
+const extraArg = z.object({ name: z.string(), value: z.unknown() });
 /** kubeadm has extra arguments as a list since v1beta4, and as a map before. */
 const extraArgs = z.union([
-  z.array(named).transform((all): Record<string, unknown> => Object.fromEntries(all.map(({ name, value }) => [name, value]))),
+  z.array(extraArg).transform((all): Record<string, unknown> => Object.fromEntries(all.map(({ name, value }) => [name, value]))),
   z.record(z.string(), z.unknown()),
 ]);
-const stacked = z.object({ etcd: z.object({ local: z.object({ extraArgs }) }) });
+const stackedEtcdConfig = z.object({ etcd: z.object({ local: z.object({ extraArgs }) }) });
 
-/** The quota that `merge` gives a stacked etcd, in bytes; undefined if it sets none. */
+/** The quota that `merge` sets for a stacked etcd, in bytes; undefined if it sets none. */
 export function mergedQuota({ etcd, merge }: Pick<ClusterSpec, 'etcd' | 'merge'>): number | undefined {
-  const value = stacked.safeParse(merge.kubeadm.cluster).data?.etcd.local.extraArgs[flag];
+  const value = stackedEtcdConfig.safeParse(merge.kubeadm.cluster).data?.etcd.local.extraArgs[flag];
   return etcd.topology === 'stacked' && value !== undefined ? Number(value) : undefined;
 }
 
-/** The quota that the spec gives etcd, in bytes; undefined if it leaves it to etcd. */
+/** etcd's effective quota in bytes; undefined if the spec leaves etcd's default. */
 export function quotaOf(spec: Pick<ClusterSpec, 'etcd' | 'merge'>): number | undefined {
   const bytes = mergedQuota(spec) ?? (spec.etcd.quota === undefined ? 0 : bytesOf(spec.etcd.quota));
   return bytes > 0 ? bytes : undefined;

@@ -30,7 +30,7 @@ endpoint:
   kind: keepalived
   address: 192.168.2.5
 
-# How the nodes are reached. Only names of secrets stand here; their values are asked for, or given with --secrets.
+# How the nodes are reached. Only the names of secrets go here; their values are prompted for, or given with --secrets.
 access:
   user: ops
   auth: { kind: password, secret: ssh }
@@ -41,7 +41,7 @@ access:
 
 nodes:
 ${nodes[preset]}
-# Change these where they meet networks of your site.
+# Change these if they overlap networks of your site.
 network:
   podSubnet: 10.244.0.0/16
   serviceSubnet: 10.96.0.0/12
@@ -52,7 +52,7 @@ network:
 # certificates: { validity: { authorities: 3650, leaves: 3650 } }
 # Backups of etcd that the masters make by themselves:
 # backup: { interval: 6h, retention: 14 }
-# Clocks that nothing else sets:
+# Time servers, if the hosts have none:
 # time: { source: servers, servers: [192.168.2.1] }
 # OS packages of the bundle that every node is to have; Barque needs none.
 # packages: [chrony]

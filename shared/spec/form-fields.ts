@@ -18,17 +18,17 @@ const camelCase = (path: string): string => path.replace(/\.(.)/g, (_, first: st
 /** The settings whose schema entries have a `form`, in the order of the schema. */
 export const formFields: readonly FormField[] = settingsOf(clusterSpec).flatMap(({ path, schema, form }) => {
   if (form === undefined) return [];
-  const bare = unwrapped(schema);
+  const baseSchema = unwrapped(schema);
   const { type, usual, choices } = readType(schema);
   return {
     ...form,
     path,
     draftField: form.draftField ?? camelCase(path),
-    type: bare instanceof z.ZodBoolean ? 'boolean' : bare instanceof z.ZodArray ? 'list' : type,
+    type: baseSchema instanceof z.ZodBoolean ? 'boolean' : baseSchema instanceof z.ZodArray ? 'list' : type,
     usual,
     choices,
     // a schema's message is the name of its format
-    format: z.safeParse(bare, null).error?.issues[0]?.message,
+    format: z.safeParse(baseSchema, null).error?.issues[0]?.message,
   };
 });
 

@@ -5,7 +5,7 @@ import { hostsOf } from './hosts.ts';
 const access = { auth: { kind: 'agent' } };
 const node = (name: string, address: string) => ({ name, address, roles: ['worker'] });
 
-test('hosts are known while other parts of the spec are incomplete; incomplete rows are left out', () => {
+test('reads the hosts of an incomplete spec, and skips incomplete rows', () => {
   const typed = {
     access,
     nodes: [node('m1', '10.0.0.11'), node('m2', '10.0.'), node('M3', '10.0.0.13')],
@@ -16,7 +16,7 @@ test('hosts are known while other parts of the spec are incomplete; incomplete r
   expect(endpoint).toBeUndefined();
 });
 
-test('if there is no host to connect to, the problems say why', () => {
+test('throws if there is no host to connect to', () => {
   for (const text of [
     '',
     '[',

@@ -10,7 +10,7 @@ export interface SpecHosts extends Pick<ClusterSpec, 'access' | 'nodes' | 'stora
   readonly registry?: ClusterSpec['registry'];
 }
 
-const rows = z.object({
+const partialSpec = z.object({
   access,
   nodes: z.array(z.unknown()),
   endpoint: endpoint.optional().catch(undefined),
@@ -18,29 +18,29 @@ const rows = z.object({
 });
 
 /**
- * The hosts of a spec that may be incomplete: all valid nodes, as long as it says how to log in.
+ * Parses the hosts of a spec that may be incomplete: all valid nodes, provided that it has a login.
  * @throws {ProblemError} `spec.*`, if no host can be derived from it
  */
 export function hostsOf(text: string): SpecHosts {
   const parsed = parseSpec(text);
   if ('spec' in parsed) return parsed.spec;
   if (isPastLimit(parsed.problems[0])) throw new ProblemError(parsed.problems[0]);
-  const read = rows.safeParse(documentIn(specYaml(text)));
-  const nodes = read.success
-    ? read.data.nodes.flatMap((row) => {
+  const partial = partialSpec.safeParse(loadDocument(specYaml(text)));
+  const nodes = partial.success
+    ? partial.data.nodes.flatMap((row) => {
         const node = nodeSpec.safeParse(row);
         return node.success ? [node.data] : [];
       })
     : [];
-  if (read.success && nodes.length > 0) {
-    const { access, endpoint, registry } = read.data;
+  if (partial.success && nodes.length > 0) {
+    const { access, endpoint, registry } = partial.data;
     return { access, endpoint, registry, nodes, storage: {} };
   }
   const [first, ...more] = parsed.problems;
   throw new ProblemError(first, ...more);
 }
 
-function documentIn(text: string): unknown {
+function loadDocument(text: string): unknown {
   try {
     return load(text, { maxAliases: 0, maxDepth: 50 });
   } catch {

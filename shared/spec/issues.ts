@@ -36,9 +36,11 @@ type Path = readonly PropertyKey[];
 
 /** Turns the schema's errors into problems that a person can act on. `document` is the parsed spec. */
 export const explainIssues = (issues: readonly Issue[], document: unknown): Problem[] =>
-  issues.flatMap((issue) => (issue.code === 'unrecognized_keys' ? unknownKeys(issue, document) : [wrongValue(issue, document)]));
+  issues.flatMap((issue) =>
+    issue.code === 'unrecognized_keys' ? unknownKeys(issue, document) : [invalidValue(issue, document)],
+  );
 
-/** Keys under which people write secrets although they do not belong there. */
+/** Whether a key looks as if it holds an inline secret. */
 const looksSecret = (key: string): boolean => /pass(word|wd|phrase)?$|pwd$|secret|token|credential|private.?key|^key$/i.test(key);
 
 function unknownKeys(issue: Extract<Issue, { code: 'unrecognized_keys' }>, document: unknown): Problem[] {
@@ -50,20 +52,20 @@ function unknownKeys(issue: Extract<Issue, { code: 'unrecognized_keys' }>, docum
   });
 }
 
-function wrongValue(issue: Issue, document: unknown): Problem {
+function invalidValue(issue: Issue, document: unknown): Problem {
   const value = valueAt(document, issue.path);
   const path = written(issue.path);
-  const allowed = choices(issue);
-  const format = formatOf(issue);
+  const allowed = allowedValues(issue);
+  const format = expectedFormat(issue);
   if (value === null && isOptional(clusterSpec, document, issue.path)) return problem('spec.empty', { path });
   // an empty value in YAML is null; for the user, it is missing
   if ((value === undefined || value === null) && issue.path.length > 0) return problem('spec.missing', { path, format, allowed });
-  const found = isHidden(issue.path) ? hidden(value) : printed(issue.code === 'invalid_key' ? issue.path.at(-1) : value);
+  const found = mayBeSecret(issue.path) ? redact(value) : formatValue(issue.code === 'invalid_key' ? issue.path.at(-1) : value);
   return allowed.length > 0 ? problem('spec.choice', { path, found, allowed }) : problem('spec.value', { path, found, format });
 }
 
 /** The allowed values, if the schema lists them. */
-function choices(issue: Issue): readonly string[] {
+function allowedValues(issue: Issue): readonly string[] {
   if (issue.code === 'invalid_value') return issue.values.map(String);
   if (issue.code === 'invalid_union' && 'options' in issue && Array.isArray(issue.options)) return issue.options.map(String);
   return [];
@@ -72,8 +74,8 @@ function choices(issue: Issue): readonly string[] {
 const isFormat = (name: string): name is Format => Object.hasOwn(formatsEn, name);
 
 /** Schemas put their format's name into the message (model/format.ts); other errors name the expected type. */
-function formatOf(issue: Issue): Format {
-  if (issue.code === 'invalid_key') return formatOf(issue.issues[0] ?? { ...issue, code: 'custom' });
+function expectedFormat(issue: Issue): Format {
+  if (issue.code === 'invalid_key') return expectedFormat(issue.issues[0] ?? { ...issue, code: 'custom' });
   if (isFormat(issue.message)) return issue.message;
   if (issue.code !== 'invalid_type') return 'setting';
   if (issue.expected === 'object' || issue.expected === 'record') return 'map';
@@ -81,11 +83,11 @@ function formatOf(issue: Issue): Format {
 }
 
 /** Any value below the login settings may be a secret. */
-const isHidden = (path: Path): boolean => path.some((key) => key === 'auth' || key === 'become' || looksSecret(String(key)));
+const mayBeSecret = (path: Path): boolean => path.some((key) => key === 'auth' || key === 'become' || looksSecret(String(key)));
 
-const hidden = (value: unknown): string => `(${Array.isArray(value) ? 'list' : typeof value}, not shown)`;
+const redact = (value: unknown): string => `(${Array.isArray(value) ? 'list' : typeof value}, not shown)`;
 
-function printed(value: unknown): string {
+function formatValue(value: unknown): string {
   const text = JSON.stringify(value);
   return text.length > 80 ? `${text.slice(0, 77)}...` : text;
 }

@@ -12,12 +12,12 @@ function edited(from: string, to: string): string {
   expect(base).toContain(from);
   return base.replace(from, to);
 }
-function problemsOf(text: string): readonly Problem[] {
+function parseProblems(text: string): readonly Problem[] {
   const parsed = parseSpec(text);
   return 'problems' in parsed ? parsed.problems : [];
 }
-const only = (text: string): Problem => {
-  const problems = problemsOf(text);
+const singleProblem = (text: string): Problem => {
+  const problems = parseProblems(text);
   expect(problems).toHaveLength(1);
   return problems[0] ?? expect.unreachable();
 };
@@ -56,9 +56,9 @@ nodes: [{ name: m1, address: 10.0.0.1, roles: [master] }]
   });
 });
 
-describe('text', () => {
+describe('YAML syntax', () => {
   test('a YAML error gives line and column', () => {
-    expect(only('apiVersion: barque/v1\nkind: [Cluster\n')).toMatchObject({
+    expect(singleProblem('apiVersion: barque/v1\nkind: [Cluster\n')).toMatchObject({
       code: 'spec.syntax',
       params: { line: 3, column: 1 },
     });
@@ -68,18 +68,18 @@ describe('text', () => {
     ['an alias', 'kind: &a Cluster\nname: *a\n'],
     ['two documents', 'kind: Cluster\n---\nkind: Cluster\n'],
     ['nothing', ''],
-    ['a tag that makes objects', 'kind: !!js/function "x"\n'],
+    ['a tag that constructs objects', 'kind: !!js/function "x"\n'],
   ])('%s is a syntax error', (_, text) => {
-    expect(only(text).code).toBe('spec.syntax');
+    expect(singleProblem(text).code).toBe('spec.syntax');
   });
   test('a text that is too long is not parsed', () => {
-    expect(only(`# ${'x'.repeat(1_048_576)}`).code).toBe('spec.too-large');
+    expect(singleProblem(`# ${'x'.repeat(1_048_576)}`).code).toBe('spec.too-large');
   });
   test('any text gives a spec, or problems that are explained in both languages', () => {
     const pieces = fc.constantFrom(...base.split('\n'), 'nodes:', '  - 5', 'access: ~', '__proto__: { a: 1 }', '- x', ': :');
     fc.assert(
       fc.property(fc.array(pieces, { maxLength: 30 }), (lines) => {
-        for (const problem of problemsOf(lines.join('\n')))
+        for (const problem of parseProblems(lines.join('\n')))
           for (const language of ['en', 'zh'] as const) {
             const { what, found, expected, remedies } = explain(problem, language);
             for (const text of [what, found, expected, ...remedies]) expect(text).toMatch(/^(?!.*undefined)./);
@@ -89,9 +89,9 @@ describe('text', () => {
   });
 });
 
-describe('shape', () => {
+describe('schema validation', () => {
   test('a value in the wrong format is reported with its path, the value and the allowed format, in both languages', () => {
-    const found = only(edited('address: 192.168.2.12,', 'address: 192.168.2.300,'));
+    const found = singleProblem(edited('address: 192.168.2.12,', 'address: 192.168.2.300,'));
     expect(found).toEqual({
       code: 'spec.value',
       params: { path: 'nodes[1].address', found: '"192.168.2.300"', format: 'address' },
@@ -117,41 +117,46 @@ describe('shape', () => {
     ['address: 192.168.2.5', 'address: 192.168.2.5\n  virtualRouterId: 256', 'endpoint.virtualRouterId', 'routerId'],
     ['# time:', 'time: { source: servers, servers: [a_b] }\n#', 'time.servers[0]', 'addressOrName'],
     ['# time:', 'merge: { containerd: 3 }\n#', 'merge.containerd', 'map'],
-  ])('%s -> %s', (from, to, path, format) => {
-    expect(only(edited(from, to))).toMatchObject({ code: 'spec.value', params: { path, format } });
+  ])('reports an invalid value if %s becomes %s', (from, to, path, format) => {
+    expect(singleProblem(edited(from, to))).toMatchObject({ code: 'spec.value', params: { path, format } });
   });
   test('missing and empty settings are reported as missing', () => {
-    expect(only(edited('address: 192.168.2.12, ', ''))).toMatchObject({
+    expect(singleProblem(edited('address: 192.168.2.12, ', ''))).toMatchObject({
       code: 'spec.missing',
       params: { path: 'nodes[1].address', format: 'address' },
     });
-    expect(only(edited('  address: 192.168.2.5\n', '  address:\n'))).toMatchObject({
+    expect(singleProblem(edited('  address: 192.168.2.5\n', '  address:\n'))).toMatchObject({
       code: 'spec.missing',
       params: { path: 'endpoint.address' },
     });
   });
   test('a wrong choice is reported with the allowed values', () => {
-    expect(only(edited('roles: [worker]', 'roles: [slave]'))).toMatchObject({
+    expect(singleProblem(edited('roles: [worker]', 'roles: [slave]'))).toMatchObject({
       code: 'spec.choice',
       params: { path: 'nodes[3].roles[0]', found: '"slave"', allowed: ['master', 'worker'] },
     });
-    expect(only(edited('kind: keepalived', 'kind: haproxy'))).toMatchObject({
+    expect(singleProblem(edited('kind: keepalived', 'kind: haproxy'))).toMatchObject({
       code: 'spec.choice',
       params: { path: 'endpoint.kind', allowed: endpointIds },
     });
-    expect(only(edited('  kind: keepalived\n', ''))).toMatchObject({
+    expect(singleProblem(edited('  kind: keepalived\n', ''))).toMatchObject({
       code: 'spec.missing',
       params: { path: 'endpoint.kind', allowed: endpointIds },
     });
-    expect(only(edited('barque/v1', 'barque/v2'))).toMatchObject({ code: 'spec.choice', params: { allowed: ['barque/v1'] } });
+    expect(singleProblem(edited('barque/v1', 'barque/v2'))).toMatchObject({
+      code: 'spec.choice',
+      params: { allowed: ['barque/v1'] },
+    });
   });
   test('an unknown key is reported with a suggestion from the keys that are allowed there', () => {
-    expect(only(edited('roles: [worker]', 'roles: [worker], nodeAdress: 10.0.0.1'))).toMatchObject({
+    expect(singleProblem(edited('roles: [worker]', 'roles: [worker], nodeAdress: 10.0.0.1'))).toMatchObject({
       code: 'spec.unknown-key',
       params: { path: 'nodes[3]', key: 'nodeAdress', nearest: 'nodeAddress' },
     });
-    expect(only(edited('network:', 'Networks:'))).toMatchObject({ params: { path: '', key: 'Networks', nearest: 'network' } });
-    expect(only(edited('kind: keepalived', 'kind: keepalived\n  vrid: 5'))).toMatchObject({
+    expect(singleProblem(edited('network:', 'Networks:'))).toMatchObject({
+      params: { path: '', key: 'Networks', nearest: 'network' },
+    });
+    expect(singleProblem(edited('kind: keepalived', 'kind: keepalived\n  vrid: 5'))).toMatchObject({
       params: {
         path: 'endpoint',
         key: 'vrid',
@@ -162,12 +167,14 @@ describe('shape', () => {
   });
 });
 
-test('a key without a value, optional or required', () => {
-  expect(only(edited('network:\n  podSubnet: 10.244.0.0/16\n  serviceSubnet: 10.96.0.0/12\n', 'network:\n'))).toMatchObject({
+test('a key without a value is reported as empty if optional, and as missing if required', () => {
+  expect(
+    singleProblem(edited('network:\n  podSubnet: 10.244.0.0/16\n  serviceSubnet: 10.96.0.0/12\n', 'network:\n')),
+  ).toMatchObject({
     code: 'spec.empty',
     params: { path: 'network' },
   });
-  expect(only(edited(`  version: ${defaultVersion}`, '  version:'))).toMatchObject({ code: 'spec.missing' });
+  expect(singleProblem(edited(`  version: ${defaultVersion}`, '  version:'))).toMatchObject({ code: 'spec.missing' });
 });
 
 test.each([
@@ -179,14 +186,14 @@ test.each([
   ],
   ['cluster: { controlPlaneEndpoint: "10.0.0.1:6443" }', 'merge.kubeadm.cluster.controlPlaneEndpoint', ['endpoint']],
   ['kubelet: { clusterDomain: a.b }', 'merge.kubeadm.kubelet.clusterDomain', ['network.dnsDomain']],
-])('a site setting that contradicts the spec: %s', (settings, path, others) => {
-  expect(only(`${base}\nmerge: { kubeadm: { ${settings} } }\n`)).toMatchObject({
+])('rejects a merge setting that contradicts the spec: %s', (settings, path, others) => {
+  expect(singleProblem(`${base}\nmerge: { kubeadm: { ${settings} } }\n`)).toMatchObject({
     code: 'spec.merge-differs',
     params: { path, settings: others },
   });
 });
 
-test('site settings that agree with the spec, or concern something else', () => {
+test('accepts merge settings that agree with the spec or are unrelated to it', () => {
   const settings =
     'cluster: { networking: { podSubnet: 10.244.0.0/16 }, apiServer: { extraArgs: { v: "2" } } }, kubelet: { maxPods: 200 }';
   expect(parseSpec(`${base}\nmerge: { kubeadm: { ${settings} } }\n`)).toHaveProperty('spec');
@@ -197,7 +204,7 @@ describe('secrets', () => {
   test.each([
     ['an inline password', 'user: ops', `user: ops\n  password: ${secret}`, 'spec.secret-inline', 'access.password'],
     [
-      'one of a node',
+      'an inline password of a node',
       'roles: [worker]',
       `roles: [worker], rootPassword: ${secret}`,
       'spec.secret-inline',
@@ -219,7 +226,7 @@ describe('secrets', () => {
     ],
     ['a secret instead of a map', 'auth: { kind: password, secret: ssh }', `auth: ${secret}`, 'spec.value', 'access.auth'],
   ])('%s is reported without showing it', (_, from, to, code, path) => {
-    const found = only(edited(from, to));
+    const found = singleProblem(edited(from, to));
     expect(found).toMatchObject({ code, params: { path } });
     expect(JSON.stringify([found, explain(found, 'en'), explain(found, 'zh')])).not.toContain(secret);
   });
@@ -236,8 +243,8 @@ describe('contradictions between settings', () => {
       `${master02}, hostname: n }\n  - { name: master03, hostname: n`,
       ['nodes[1].hostname', 'nodes[2].hostname'],
     ],
-  ])('%s', (_, from, to, paths) => {
-    expect(only(edited(from, to))).toMatchObject({ code: 'spec.duplicate', params: { paths } });
+  ])('reports %s', (_, from, to, paths) => {
+    expect(singleProblem(edited(from, to))).toMatchObject({ code: 'spec.duplicate', params: { paths } });
   });
   test('one SSH address may have several ports if the node addresses differ', () => {
     const forwarded = base.replace(/address: 192\.168\.2\.(1\d)/g, 'address: 10.9.9.9, port: 22$1, nodeAddress: 192.168.2.$1');
@@ -264,40 +271,49 @@ describe('contradictions between settings', () => {
       'address: 192.168.2.5\n  port: 30443',
       'spec.api-port-in-node-ports',
     ],
-    ['an endpoint that is this host itself', /192\.168\.2\.5/, '127.0.0.1', 'spec.address-reserved'],
-    ['a pod network of multicast', /10\.244\.0\.0\/16/, '224.0.0.0/16', 'spec.address-reserved'],
+    ['a loopback endpoint', /192\.168\.2\.5/, '127.0.0.1', 'spec.address-reserved'],
+    ['a multicast pod network', /10\.244\.0\.0\/16/, '224.0.0.0/16', 'spec.address-reserved'],
     ["an API port that is etcd's", /address: 192\.168\.2\.5/, 'address: 192.168.2.5\n  port: 2379', 'spec.port-taken'],
     ['NodePorts over the ports of components', /network:/, 'network:\n  nodePorts: 10000-11000', 'spec.port-taken'],
-    ['data that ends with the next start', /# time:/, 'storage: { root: /run/data }\n#', 'spec.directory-unfit'],
-    ['data among the settings of the system', /# time:/, 'storage: { etcd: /etc }\n#', 'spec.directory-unfit'],
-    ['etcd around what containerd keeps', /# time:/, 'storage: { etcd: /var/lib }\n#', 'spec.directory-unfit'],
+    ['a data directory that is emptied at boot', /# time:/, 'storage: { root: /run/data }\n#', 'spec.directory-unfit'],
+    ['a data directory in /etc', /# time:/, 'storage: { etcd: /etc }\n#', 'spec.directory-unfit'],
+    ['an etcd directory that contains that of containerd', /# time:/, 'storage: { etcd: /var/lib }\n#', 'spec.directory-unfit'],
     [
       'a reserved label',
       /roles: \[worker\]/,
       'roles: [worker], labels: { node-role.kubernetes.io/worker: "" }',
       'spec.label-reserved',
     ],
-    ['logs elsewhere on an old version', defaultVersion, '1.29.1\nstorage: { root: /data }', 'spec.logs-version'],
+    ['a custom log directory before 1.30', defaultVersion, '1.29.1\nstorage: { root: /data }', 'spec.logs-version'],
     [
-      'a password among the site settings',
+      'a password in the merge settings',
       /# time:/,
       'merge: { containerd: { plugins: { r: { auth: { password: x } } } } }\n#',
       'spec.secret-inline',
     ],
-  ])('%s', (_, from, to, code) => {
-    const problems = problemsOf(base.replace(from, to));
+  ])('rejects %s', (_, from, to, code) => {
+    const problems = parseProblems(base.replace(from, to));
     expect(problems.map((p) => p.code)).toEqual([code]);
   });
   test('only an external etcd can have the classic file names', () => {
     const text = (topology: string) => `${base}\netcd: { topology: ${topology}, files: classic }\n`;
     expect(parseSpec(text('external'))).toHaveProperty('spec.etcd.files', 'classic');
-    expect(only(text('stacked'))).toMatchObject({ code: 'spec.choice', params: { path: 'etcd.files', found: 'classic' } });
+    expect(singleProblem(text('stacked'))).toMatchObject({
+      code: 'spec.choice',
+      params: { path: 'etcd.files', found: 'classic' },
+    });
   });
   test('key algorithms that this version of kubeadm does not support are refused', () => {
     const text = (version: string, algorithm: string) =>
       `${base.replace(defaultVersion, version)}\ncertificates: { algorithm: ${algorithm} }\n`;
-    expect(only(text('1.30.1', 'ecdsa-p256'))).toMatchObject({ code: 'spec.algorithm-version', params: { since: '1.31' } });
-    expect(only(text('1.33.9', 'ecdsa-p384'))).toMatchObject({ code: 'spec.algorithm-version', params: { since: '1.34' } });
+    expect(singleProblem(text('1.30.1', 'ecdsa-p256'))).toMatchObject({
+      code: 'spec.algorithm-version',
+      params: { since: '1.31' },
+    });
+    expect(singleProblem(text('1.33.9', 'ecdsa-p384'))).toMatchObject({
+      code: 'spec.algorithm-version',
+      params: { since: '1.34' },
+    });
     for (const [version, algorithm] of Object.entries({ '1.30.1': 'rsa-2048', '1.31.0': 'rsa-4096', '1.34.4': 'ecdsa-p384' }))
       expect(parseSpec(text(version, algorithm))).toHaveProperty('spec');
   });
@@ -305,18 +321,18 @@ describe('contradictions between settings', () => {
     const pem = ['-----BEGIN CERTIFICATE-----', 'TUlJ', '-----END CERTIFICATE-----'].map((line) => `      ${line}`).join('\n');
     const text = (more: string) => `${base}\ncertificates:\n  parent:\n    certificate: |\n${pem}\n    ${more}\n`;
     expect(parseSpec(text('secret: company-ca'))).toHaveProperty('spec.certificates.parent.secret', 'company-ca');
-    expect(problemsOf(text('key: |\n      -----BEGIN PRIVATE KEY-----')).map((p) => p.code)).toContain('spec.secret-inline');
-    expect(only(text('secret: company-ca').replace('TUlJ', 'Subject: CN=x'))).toMatchObject({
+    expect(parseProblems(text('key: |\n      -----BEGIN PRIVATE KEY-----')).map((p) => p.code)).toContain('spec.secret-inline');
+    expect(singleProblem(text('secret: company-ca').replace('TUlJ', 'Subject: CN=x'))).toMatchObject({
       code: 'spec.value',
       params: { path: 'certificates.parent.certificate', format: 'certificate' },
     });
   });
-  test('stacked etcd has the same path on all masters', () => {
+  test('stacked etcd must have the same path on all masters', () => {
     const text = `${base.replace('roles: [master]', 'roles: [master], storage: { etcd: /fast }')}\netcd: { topology: stacked }\n`;
-    expect(only(text)).toMatchObject({ code: 'spec.stacked-etcd-path', params: { node: 'master01', path: '/fast' } });
+    expect(singleProblem(text)).toMatchObject({ code: 'spec.stacked-etcd-path', params: { node: 'master01', path: '/fast' } });
   });
   test('two kinds of data in one directory are reported at both settings, for the cluster and for a node', () => {
-    const paths = (text: string) => problemsOf(text).map(({ params }) => params['path']);
+    const paths = (text: string) => parseProblems(text).map(({ params }) => params['path']);
     expect(paths(`${base}\nstorage: { etcd: /data/x, containerd: /data/x/y }\n`)).toEqual(['storage.etcd', 'storage.containerd']);
     expect(paths(edited('roles: [worker]', 'roles: [worker], storage: { kubelet: /var/log/pods }'))).toEqual([
       'nodes[3].storage.kubelet',
@@ -329,6 +345,6 @@ describe('contradictions between settings', () => {
   });
   test('all problems are reported, not only the first', () => {
     const text = base.replace('192.168.2.5', '192.168.2.12').replace('10.96.0.0/12', '10.240.0.0/12');
-    expect(problemsOf(text).map((p) => p.code)).toEqual(['spec.endpoint-is-node', 'spec.networks-overlap']);
+    expect(parseProblems(text).map((p) => p.code)).toEqual(['spec.endpoint-is-node', 'spec.networks-overlap']);
   });
 });

@@ -8,11 +8,11 @@ import { explainIssues } from './issues.ts';
 import { basicRules, nodeLimit, rules } from './rules.ts';
 
 const limit = limits.specCharacters;
-const mostArtifacts = 5;
+const maxReportedArtifacts = 5;
 
 export type ParsedSpec = { readonly spec: ClusterSpec } | { readonly problems: readonly [Problem, ...Problem[]] };
 
-/** A stored spec may be from an earlier release, and is not held to `laterRules`. */
+/** A stored spec may be from an earlier release, so `laterRules` do not apply to it. */
 export type SpecOrigin = 'new' | 'stored';
 
 /**
@@ -28,7 +28,7 @@ export function parseSpec(text: string, origin: SpecOrigin = 'new'): ParsedSpec 
   const parsed = repaired === linesOf(text).join('\n') ? asWritten : parseAsWritten(repaired, origin);
   if ('spec' in parsed) return parsed;
   const [first, ...more] = artifactsIn(repaired)
-    .slice(0, mostArtifacts)
+    .slice(0, maxReportedArtifacts)
     .map((artifact) => problem('spec.character', { ...artifact }));
   return first ? { problems: [first, ...more, ...parsed.problems] } : parsed;
 }
@@ -48,7 +48,7 @@ function parseAsWritten(text: string, origin: SpecOrigin): ParsedSpec {
     // Aliases can turn a small text into a huge document, and a spec does not need them.
     document = load(text, { maxAliases: 0, maxDepth: 50 });
   } catch (error) {
-    return { problems: [syntax(error)] };
+    return { problems: [toSyntaxProblem(error)] };
   }
   const [tooMany] = origin === 'new' ? nodeLimit(withNodes.safeParse(document).data?.nodes.length ?? 0) : [];
   if (tooMany) return { problems: [tooMany] };
@@ -60,7 +60,7 @@ function parseAsWritten(text: string, origin: SpecOrigin): ParsedSpec {
   return { spec: parsed.data };
 }
 
-function syntax(error: unknown): Problem {
+function toSyntaxProblem(error: unknown): Problem {
   if (!(error instanceof YAMLException)) throw error;
   const { line = 0, column = 0 } = error.mark ?? {};
   return problem('spec.syntax', { line: line + 1, column: column + 1, reason: error.reason.slice(0, 200) });

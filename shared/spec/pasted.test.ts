@@ -28,7 +28,7 @@ describe('a pasted spec', () => {
     expect(specYaml(text)).toMatch(/^[ -_a-~\n]*$/);
   });
 
-  test('is read whichever of its spaces are odd ones', () => {
+  test('is read with any mix of Unicode spaces', () => {
     const spaces = fc.infiniteStream(fc.constantFrom(' ', '\u00a0', '\u3000', '\u2002', '\u202f'));
     fc.assert(
       fc.property(spaces, (stream) => {
@@ -60,7 +60,7 @@ describe('a pasted spec', () => {
     expect('problems' in parsed && parsed.problems[0]).toMatchObject({ code: 'spec.character', params });
   });
 
-  test('is not blamed for its Chinese comments', () => {
+  test('gets no problem for punctuation in Chinese comments', () => {
     expect(parseSpec(`# 注意：“生产”\u3000环境\n${spec}colour: red\n`)).toMatchObject({
       problems: [{ code: 'spec.unknown-key' }],
     });
@@ -100,7 +100,7 @@ describe('pasted secrets', () => {
     ['sudo: “hunter2”', 'quote'],
     ['sudo：hunter2', 'full-width'],
     ['sudo: "hun\ufffdter2"', 'encoding'],
-  ])('a doubtful password is neither used nor shown: %j', (line, kind) => {
+  ])('a password with a pasting artifact is neither used nor shown: %j', (line, kind) => {
     expect(read(`ssh: x\n${line}\nother: y\n`)).toMatchObject({ code: 'secrets.character', params: { line: 2, kind } });
   });
 
@@ -109,7 +109,7 @@ describe('pasted secrets', () => {
     ['ssh: @hunter2', 'the value in line 1 begins with a character that YAML reserves'],
     ['Hunter2!: [x]', 'a name may have a-z, 0-9, "." and "-" only, up to 63 of them'],
     ['', 'it is empty'],
-  ])('the cause is named: %j', (text, reason) => {
+  ])('an invalid file is reported with the cause: %j', (text, reason) => {
     expect(read(text)).toMatchObject({ code: 'secrets.invalid', params: { reason } });
   });
 

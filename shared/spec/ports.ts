@@ -22,7 +22,7 @@ export function portsOf(
     ...{ protocol: 'tcp', port, component },
     ...(clients && { clients }),
   });
-  const everywhere = [
+  const commonPorts = [
     tcp(10248, 'kubelet'),
     tcp(10249, 'kube-proxy'),
     tcp(10250, 'kubelet', kubeletClients),
@@ -31,9 +31,9 @@ export function portsOf(
     ...spec.applications.flatMap((one) => applicationOf(one).ports ?? []),
   ];
   const { apiPort, workerPorts = [] } = endpointOf(spec.endpoint);
-  if (role === 'worker') return [...everywhere, ...workerPorts];
+  if (role === 'worker') return [...commonPorts, ...workerPorts];
   return [
-    ...everywhere,
+    ...commonPorts,
     tcp(apiPort, 'kube-apiserver', apiClients),
     tcp(2379, 'etcd', etcdClients),
     tcp(2380, 'etcd', etcdPeers),

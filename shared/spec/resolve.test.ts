@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { clusterSpec, type ClusterSpec } from './cluster-spec.ts';
 import { apiPort, masters, resolveNode, resolveStorage, withHostname } from './resolve.ts';
 
-const spec = (over: object = {}, node: object = {}): ClusterSpec =>
+const spec = (overrides: object = {}, node: object = {}): ClusterSpec =>
   clusterSpec.parse({
     apiVersion: 'barque/v1',
     kind: 'Cluster',
@@ -13,12 +13,12 @@ const spec = (over: object = {}, node: object = {}): ClusterSpec =>
       { name: 'm1', address: '10.0.0.11', roles: ['master', 'worker'], ...node },
       { name: 'w1', address: '10.0.0.21', roles: ['worker'] },
     ],
-    ...over,
+    ...overrides,
   });
-const first = (s: ClusterSpec) => masters(s)[0] ?? expect.unreachable();
+const firstMaster = (cluster: ClusterSpec) => masters(cluster)[0] ?? expect.unreachable();
 
-test('by default data is where Kubernetes and etcd keep it, and containerd has its own root directory', () => {
-  expect(first(spec()).storage).toEqual({
+test('uses the default data directories of Kubernetes and etcd, and a separate one for containerd', () => {
+  expect(firstMaster(spec()).storage).toEqual({
     etcd: '/var/lib/etcd',
     containerd: '/var/lib/barque/containerd',
     kubelet: '/var/lib/kubelet',
@@ -26,8 +26,8 @@ test('by default data is where Kubernetes and etcd keep it, and containerd has i
   });
 });
 
-test('one root directory contains everything', () => {
-  expect(first(spec({ storage: { root: '/data' } })).storage).toEqual({
+test('puts all data below `storage.root`', () => {
+  expect(firstMaster(spec({ storage: { root: '/data' } })).storage).toEqual({
     etcd: '/data/etcd',
     containerd: '/data/containerd',
     kubelet: '/data/kubelet',
@@ -36,16 +36,24 @@ test('one root directory contains everything', () => {
 });
 
 test('a path takes precedence over a root directory, and the node over the cluster', () => {
-  const s = spec({ storage: { root: '/data', etcd: '/fast/etcd', logs: '/logs' } }, { storage: { root: '/big', kubelet: '/k' } });
-  expect(first(s).storage).toEqual({ etcd: '/big/etcd', containerd: '/big/containerd', kubelet: '/k', logs: '/big/log/pods' });
-  expect(resolveStorage(s)).toMatchObject({ etcd: '/fast/etcd', containerd: '/data/containerd', logs: '/logs' });
+  const cluster = spec(
+    { storage: { root: '/data', etcd: '/fast/etcd', logs: '/logs' } },
+    { storage: { root: '/big', kubelet: '/k' } },
+  );
+  expect(firstMaster(cluster).storage).toEqual({
+    etcd: '/big/etcd',
+    containerd: '/big/containerd',
+    kubelet: '/k',
+    logs: '/big/log/pods',
+  });
+  expect(resolveStorage(cluster)).toMatchObject({ etcd: '/fast/etcd', containerd: '/data/containerd', logs: '/logs' });
 });
 
 test("a node without its own login or node address uses the cluster's login and its SSH address", () => {
-  const own = { user: 'root', auth: { kind: 'agent' }, become: { kind: 'none' } };
-  const s = spec({}, { nodeAddress: '172.16.0.1', access: own });
-  expect(first(s)).toMatchObject({ nodeAddress: '172.16.0.1', access: own });
-  expect(s.nodes.map((node) => resolveNode(s, node))[1]).toMatchObject({
+  const nodeLogin = { user: 'root', auth: { kind: 'agent' }, become: { kind: 'none' } };
+  const cluster = spec({}, { nodeAddress: '172.16.0.1', access: nodeLogin });
+  expect(firstMaster(cluster)).toMatchObject({ nodeAddress: '172.16.0.1', access: nodeLogin });
+  expect(cluster.nodes.map((node) => resolveNode(cluster, node))[1]).toMatchObject({
     nodeAddress: '10.0.0.21',
     access: { user: 'ops' },
     worker: true,
@@ -55,13 +63,13 @@ test("a node without its own login or node address uses the cluster's login and 
 
 test('a master that is also a worker counts as a master', () => {
   expect(masters(spec()).map((n) => n.name)).toEqual(['m1']);
-  expect(first(spec())).toMatchObject({ master: true, worker: true });
+  expect(firstMaster(spec())).toMatchObject({ master: true, worker: true });
 });
 
 test("the host name is that of the spec, else the host's own, in lower case", () => {
-  const named = (node: object) => withHostname(first(spec({}, node)), 'Node-1\n').hostname;
-  expect(named({})).toBe('node-1');
-  expect(named({ hostname: 'master01' })).toBe('master01');
+  const hostnameWith = (node: object) => withHostname(firstMaster(spec({}, node)), 'Node-1\n').hostname;
+  expect(hostnameWith({})).toBe('node-1');
+  expect(hostnameWith({ hostname: 'master01' })).toBe('master01');
 });
 
 test('with Keepalived the endpoint has the port of the API servers; another load balancer may use a different one', () => {
@@ -69,7 +77,11 @@ test('with Keepalived the endpoint has the port of the API servers; another load
   expect(apiPort(spec({ endpoint: { kind: 'external', address: 'api.example.com', port: 443 } }))).toBe(6443);
 });
 
-test('no setting of the node is lost', () => {
-  const s = spec({}, { labels: { disk: 'ssd' } });
-  expect(s.nodes.map((node) => resolveNode(s, node))[0]).toMatchObject({ name: 'm1', port: 22, labels: { disk: 'ssd' } });
+test('resolving a node keeps its other settings', () => {
+  const cluster = spec({}, { labels: { disk: 'ssd' } });
+  expect(cluster.nodes.map((node) => resolveNode(cluster, node))[0]).toMatchObject({
+    name: 'm1',
+    port: 22,
+    labels: { disk: 'ssd' },
+  });
 });

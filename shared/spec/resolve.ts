@@ -52,11 +52,11 @@ export const defaultStorage: NodeStorage = {
  * directory.
  */
 export function resolveStorage(spec: Pick<ClusterSpec, 'storage'>, node?: NodeSpec): NodeStorage {
-  const under = (root: string | undefined): Partial<NodeStorage> =>
+  const belowRoot = (root: string | undefined): Partial<NodeStorage> =>
     root === undefined
       ? {}
       : { etcd: `${root}/etcd`, containerd: `${root}/containerd`, kubelet: `${root}/kubelet`, logs: `${root}/log/pods` };
-  const layers = [spec.storage, node?.storage ?? {}].flatMap(({ root, ...paths }) => [under(root), paths]);
+  const layers = [spec.storage, node?.storage ?? {}].flatMap(({ root, ...paths }) => [belowRoot(root), paths]);
   const pick = (key: keyof NodeStorage) => layers.findLast((layer) => layer[key] !== undefined)?.[key] ?? defaultStorage[key];
   return { etcd: pick('etcd'), containerd: pick('containerd'), kubelet: pick('kubelet'), logs: pick('logs') };
 }
@@ -72,20 +72,20 @@ export const resolveNode = (spec: Pick<ClusterSpec, 'access' | 'storage'>, node:
 });
 
 /** The host name of a node after its preparation: that of the spec, or the host's own, in lower case as kubeadm does it. */
-export const withHostname = (node: ResolvedNode, found: string): NamedNode => ({
+export const withHostname = (node: ResolvedNode, probedHostname: string): NamedNode => ({
   ...node,
-  hostname: node.hostname ?? found.trim().toLowerCase(),
+  hostname: node.hostname ?? probedHostname.trim().toLowerCase(),
 });
 
 /** The nodes of the control plane, in the spec's order. The cluster is created on the first. */
 export const masters = (spec: ClusterSpec): readonly ResolvedNode[] =>
   spec.nodes.filter((node) => node.roles.includes('master')).map((node) => resolveNode(spec, node));
 
-/** The address of the API for programs on the nodes. */
+/** The API server URL for clients on the nodes. */
 export const endpointUrl = ({ endpoint }: Pick<ClusterSpec, 'endpoint'>): string =>
   `https://${endpoint.address}:${endpoint.port}`;
 
-/** The address of the API for everybody else: that of the first master where only the nodes know the endpoint. */
+/** The API server URL for clients outside the cluster: that of the first master if the endpoint only exists on the nodes. */
 export function outsideUrl(spec: ClusterSpec): string {
   const [first] = masters(spec);
   return first !== undefined && endpointOf(spec.endpoint).onNodesOnly

@@ -4,18 +4,18 @@ import { secretName } from '../model/scalars.ts';
 import { problem, ProblemError } from '../problems/problem.ts';
 import { artifactIn, type Artifact, oddSpaces, unfencedLines, withPlainSpaces, zeroWidth } from '../model/text/pasted.ts';
 
-const entries = z.record(z.string(), z.unknown());
+const secretsMap = z.record(z.string(), z.unknown());
 
 /**
- * Parses the secrets that a spec names: a map in YAML or JSON, with every value as text. What pasting left around the values is
- * accepted. A value is never altered, and no problem contains one.
+ * Parses the secrets that a spec names: a map in YAML or JSON, with every value as a string. Pasting artifacts around the values
+ * are tolerated. A value is never altered, and no problem contains one.
  * @param source the name of the file, for problems
  * @throws {ProblemError} `secrets.invalid`, `secrets.character`
  */
 export function parseSecrets(source: string, text: string): ReadonlyMap<string, string> {
   const invalid = (reason: string): ProblemError => new ProblemError(problem('secrets.invalid', { source, reason }));
-  const lines = repaired(unfencedLines(text));
-  const [artifact] = lines.flatMap((line, i) => doubtful(line, i + 1) ?? []);
+  const lines = normalizeSpaces(unfencedLines(text));
+  const [artifact] = lines.flatMap((line, i) => findArtifact(line, i + 1) ?? []);
   if (artifact) throw new ProblemError(problem('secrets.character', { source, ...artifact }));
   if (lines.every((line) => /^\s*(#|$)/.test(line))) throw invalid('it is empty');
   let document: unknown;
@@ -25,10 +25,10 @@ export function parseSecrets(source: string, text: string): ReadonlyMap<string, 
     // never the parser's message: it contains parts of the file
     throw invalid(syntaxError(lines, error instanceof YAMLException ? error.mark?.line : undefined));
   }
-  const read = entries.safeParse(document);
-  if (!read.success) throw invalid(gluedLine(lines) ?? 'not a map from names to texts');
+  const parsed = secretsMap.safeParse(document);
+  if (!parsed.success) throw invalid(findMissingSpace(lines) ?? 'not a map from names to texts');
   const secrets = new Map<string, string>();
-  for (const [name, secret] of Object.entries(read.data)) {
+  for (const [name, secret] of Object.entries(parsed.data)) {
     // an invalid name may be a secret that was written in the wrong place
     if (!secretName.safeParse(name).success) throw invalid('a name may have a-z, 0-9, "." and "-" only, up to 63 of them');
     if (typeof secret !== 'string') throw invalid(`the value of ${name} is not a text`);
@@ -40,10 +40,10 @@ export function parseSecrets(source: string, text: string): ReadonlyMap<string, 
 
 const blank = `[ \\t${oddSpaces}${zeroWidth}]`;
 /** A name with its colon and one space. Further spaces may belong to the value, unless a quote follows. */
-const head = new RegExp(`^${blank}*["']?[\\w.${zeroWidth}-]+["']?:(?:${blank}+(?=["'])|[${oddSpaces}])?`);
+const keyPrefix = new RegExp(`^${blank}*["']?[\\w.${zeroWidth}-]+["']?:(?:${blank}+(?=["'])|[${oddSpaces}])?`);
 
-/** Plain spaces wherever they cannot be part of a password: in empty lines, comments, names, and PEM blocks. */
-function repaired(lines: readonly string[]): string[] {
+/** Normalises spaces wherever they cannot be part of a password: in empty lines, comments, names and PEM blocks. */
+function normalizeSpaces(lines: readonly string[]): string[] {
   let [isPem, isBlock] = [false, false];
   return lines.map((line) => {
     const plain = withPlainSpaces(line);
@@ -52,13 +52,13 @@ function repaired(lines: readonly string[]): string[] {
     const isSafe = isPem || beginsBlock || /^\s*(-----BEGIN |$)|^#/.test(plain);
     isPem = (isPem || /^\s*-----BEGIN /.test(plain)) && !plain.includes('-----END ');
     isBlock = beginsBlock || (isBlock && !/^\S/.test(plain));
-    return isSafe ? plain : isBlock ? line : line.replace(head, withPlainSpaces);
+    return isSafe ? plain : isBlock ? line : line.replace(keyPrefix, withPlainSpaces);
   });
 }
 
-/** What was pasted into a line outside straight quotes: only its author knows whether it is part of the password. */
-function doubtful(line: string, number: number): Artifact | undefined {
-  const bare = line
+/** Finds a pasting artifact outside straight quotes. Only the author knows whether it is part of the password. */
+function findArtifact(line: string, number: number): Artifact | undefined {
+  const unquoted = line
     .replace(/(?<=^|[\s:,{])(?:"(?:[^"\\]|\\.){0,65536}"|'(?:[^']|''){0,65536}')/g, (text) =>
       text.includes('\ufffd') ? '\ufffd' : '""',
     )
@@ -67,20 +67,20 @@ function doubtful(line: string, number: number): Artifact | undefined {
   const punctuation = new RegExp(`[^${oddSpaces}${zeroWidth}\\ufffd]`, 'g');
   const entry = /^(\s*[\w."-]+: +[“”‘’„«]?)(.*)$/;
   return artifactIn(
-    bare.replace(entry, (_, name: string, value: string) => name + value.replace(punctuation, '')),
+    unquoted.replace(entry, (_, name: string, value: string) => name + value.replace(punctuation, '')),
     number,
   );
 }
 
-/** The parser notices a missing space only in the next line, or not at all. */
-function gluedLine(lines: readonly string[]): string | undefined {
-  const at = lines.findIndex((line) => /^[\w.-]+:\S/.test(line));
-  return at === -1 ? undefined : `line ${at + 1} has no space after its colon`;
+/** Finds a colon without a space after it, which the YAML parser reports on the next line or not at all. */
+function findMissingSpace(lines: readonly string[]): string | undefined {
+  const index = lines.findIndex((line) => /^[\w.-]+:\S/.test(line));
+  return index === -1 ? undefined : `line ${index + 1} has no space after its colon`;
 }
 
-function syntaxError(lines: readonly string[], at: number | undefined): string {
-  if (at === undefined) return 'not YAML or JSON';
-  const isReserved = /^[\w.-]+: +[@`%]/.test(lines[at] ?? '');
-  if (isReserved) return `the value in line ${at + 1} begins with a character that YAML reserves`;
-  return gluedLine(lines) ?? `line ${at + 1} is not YAML or JSON`;
+function syntaxError(lines: readonly string[], index: number | undefined): string {
+  if (index === undefined) return 'not YAML or JSON';
+  const isReserved = /^[\w.-]+: +[@`%]/.test(lines[index] ?? '');
+  if (isReserved) return `the value in line ${index + 1} begins with a character that YAML reserves`;
+  return findMissingSpace(lines) ?? `line ${index + 1} is not YAML or JSON`;
 }

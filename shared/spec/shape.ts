@@ -3,23 +3,23 @@ import { unwrapped } from '../model/setting.ts';
 
 /** The keys that the schema allows in the map at `path`; the present value decides between alternatives. */
 export function allowedKeys(schema: z.core.$ZodType, value: unknown, path: readonly PropertyKey[]): readonly string[] {
-  const bare = unwrapped(schema);
+  const baseSchema = unwrapped(schema);
   const [key, ...rest] = path;
-  if (bare instanceof z.ZodDiscriminatedUnion) {
-    const tag = bare.def.discriminator;
-    const chosen = bare.options.find((option) => {
+  if (baseSchema instanceof z.ZodDiscriminatedUnion) {
+    const tag = baseSchema.def.discriminator;
+    const chosen = baseSchema.options.find((option) => {
       const tagSchema = shapeOf(option)?.[tag];
       return tagSchema !== undefined && z.safeParse(tagSchema, property(value, tag)).success;
     });
     return chosen ? allowedKeys(chosen, value, path) : [];
   }
-  const shape = shapeOf(bare);
+  const shape = shapeOf(baseSchema);
   if (shape) {
     if (key === undefined) return Object.keys(shape);
     const child = shape[String(key)];
     return child ? allowedKeys(child, property(value, key), rest) : [];
   }
-  if (bare instanceof z.ZodArray && key !== undefined) return allowedKeys(bare.element, property(value, key), rest);
+  if (baseSchema instanceof z.ZodArray && key !== undefined) return allowedKeys(baseSchema.element, property(value, key), rest);
   return [];
 }
 
@@ -34,13 +34,13 @@ export function isOptional(schema: z.core.$ZodType, value: unknown, path: readon
   return rest.length > 0 ? isOptional(child, property(value, key ?? ''), rest) : z.safeParse(child, undefined).success;
 }
 
-/** A path as problems show it: nodes[2].address */
+/** Formats a path as problems show it: `nodes[2].address`. */
 export const written = (path: readonly PropertyKey[]): string =>
   path.map((key, i) => (typeof key === 'number' ? `[${key}]` : `${i > 0 ? '.' : ''}${String(key).slice(0, 64)}`)).join('');
 
 /** The value at a path of a parsed document, if there is one. */
 export const valueAt = (value: unknown, path: readonly PropertyKey[]): unknown =>
-  path.reduce<unknown>((inside, key) => property(inside, key), value);
+  path.reduce<unknown>((current, key) => property(current, key), value);
 
 const property = (value: unknown, key: PropertyKey): unknown =>
   typeof value === 'object' && value !== null && Object.hasOwn(value, key) ? Reflect.get(value, key) : undefined;

@@ -5,9 +5,9 @@ import type { ClusterSpec } from './cluster-spec.ts';
 import { mergedQuota } from './etcd-quota.ts';
 
 /** A value in kubeadm's documents that follows from a setting of the spec. */
-type Said = readonly [place: string, setting: string, value: (spec: ClusterSpec) => string];
+type DerivedValue = readonly [place: string, setting: string, value: (spec: ClusterSpec) => string];
 
-const said: readonly Said[] = [
+const derivedValues: readonly DerivedValue[] = [
   ['cluster.kubernetesVersion', 'kubernetes.version', ({ kubernetes }) => `v${kubernetes.version}`],
   ['cluster.controlPlaneEndpoint', 'endpoint', ({ endpoint }) => `${endpoint.address}:${endpoint.port}`],
   ['cluster.networking.podSubnet', 'network.podSubnet', ({ network }) => network.podSubnet],
@@ -18,13 +18,13 @@ const said: readonly Said[] = [
 ];
 
 /**
- * Site settings that contradict the spec. The pod network, certificates and the endpoint would follow the spec, but kubeadm would
- * follow the site setting. A null deletes the value.
+ * Finds `merge` settings that contradict the spec. The CNI, the certificates and the endpoint would follow the spec, while
+ * kubeadm would follow `merge`. A null deletes the value.
  */
 export function contradictions(spec: ClusterSpec): Problem[] {
   const settings = new Map<string, string[]>();
-  for (const [place, setting, value] of said) {
-    const keys = place.split('.');
+  for (const [kubeadmPath, setting, value] of derivedValues) {
+    const keys = kubeadmPath.split('.');
     const found = settingAt(spec.merge.kubeadm, keys);
     if (found === undefined || found.value === value(spec)) continue;
     const path = ['merge.kubeadm', ...keys.slice(0, found.depth)].join('.');
@@ -38,12 +38,12 @@ export function contradictions(spec: ClusterSpec): Problem[] {
 
 /** The value at a path, or a null above it, which deletes it. */
 function settingAt(
-  inside: Json,
+  document: Json,
   path: readonly string[],
   depth = 0,
 ): { readonly value: Json; readonly depth: number } | undefined {
   const [key, ...rest] = path;
-  if (key === undefined || inside === null) return { value: inside, depth };
-  const next = isObject(inside) && Object.hasOwn(inside, key) ? inside[key] : undefined;
+  if (key === undefined || document === null) return { value: document, depth };
+  const next = isObject(document) && Object.hasOwn(document, key) ? document[key] : undefined;
   return next === undefined ? undefined : settingAt(next, rest, depth + 1);
 }

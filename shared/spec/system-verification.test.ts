@@ -5,7 +5,7 @@ import type { JsonObject } from '../model/merge.ts';
 import { planSite } from '../operations/planner/plan.ts';
 
 /** The hosts on which every attempt of kubeadm ignores SystemVerification by a flag. All but m3 have cgroup v1. */
-function ignoring(version: string, kubeadm: Readonly<Record<string, JsonObject>>): string[] {
+function hostsIgnoringVerification(version: string, kubeadm: Readonly<Record<string, JsonObject>>): string[] {
   const { merge } = specOf();
   const site = siteWith({
     spec: { kubernetes: { version }, merge: { ...merge, kubeadm: { ...merge.kubeadm, ...kubeadm } } },
@@ -24,13 +24,15 @@ function ignoring(version: string, kubeadm: Readonly<Record<string, JsonObject>>
 const kubelet = { failCgroupV1: false };
 
 test('failCgroupV1: false is enough for init and every join on the hosts with cgroup v1', () => {
-  expect(ignoring('1.35.4', { kubelet })).toEqual(['m1', 'm2', 'w1']);
+  expect(hostsIgnoringVerification('1.35.4', { kubelet })).toEqual(['m1', 'm2', 'w1']);
 });
 
-test('SystemVerification runs where it accepts cgroup v1', () => {
-  expect(ignoring('1.34.4', { kubelet })).toEqual([]);
+test('SystemVerification still runs in versions that accept cgroup v1', () => {
+  expect(hostsIgnoringVerification('1.34.4', { kubelet })).toEqual([]);
 });
 
-test('it is not named beside `all`, which kubeadm would refuse', () => {
-  expect(ignoring('1.35.4', { kubelet, init: { nodeRegistration: { ignorePreflightErrors: ['all'] } } })).toEqual(['m2', 'w1']);
+test('SystemVerification is not ignored in addition to `all`, which kubeadm would reject', () => {
+  expect(
+    hostsIgnoringVerification('1.35.4', { kubelet, init: { nodeRegistration: { ignorePreflightErrors: ['all'] } } }),
+  ).toEqual(['m2', 'w1']);
 });

@@ -32,6 +32,6 @@ export const ignoredForCgroup = (spec: ClusterSpec, command: 'init' | 'join', { 
     ? ['SystemVerification']
     : [];
 
-/** The hosts for the choice of a version: where the spec allows cgroup v1, it is no limit. */
+/** The hosts' capabilities for choosing a version: if the spec allows cgroup v1, every host counts as v2. */
 export const runnersOf = (spec: Settings | undefined, hosts: readonly HostCapabilities[]): readonly HostCapabilities[] =>
   spec && allowsCgroupV1(spec) ? hosts.map((host) => ({ ...host, cgroup: 'v2' })) : hosts;

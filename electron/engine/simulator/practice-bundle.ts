@@ -16,8 +16,11 @@ import {
 } from '../../../shared/catalog/programs.ts';
 import { kubeadmTags, releaseOf } from '../../../shared/catalog/releases.ts';
 import { bundleManifest, type BinaryPart, type BundlePart, type FilePart, type ImagePart } from '../../../shared/model/bundle.ts';
-import { practiceManifests } from '../../../shared/bundle/practice/network-manifests.ts';
-import { applicationManifest, practiceApplication } from '../../../shared/bundle/practice/application.ts';
+import {
+  applicationManifest,
+  practiceApplication,
+  practiceManifests,
+} from '../../../shared/bundle/practice/network-manifests.ts';
 import { practiceVersion } from '../../../shared/bundle/practice/practice.ts';
 import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
 import { renamed } from '../util/durable-file.ts';

@@ -1,6 +1,6 @@
 import { networkChoices, networkIds } from '../../../shared/components/chosen.ts';
 import { archesOf, systemsOf } from '../../../shared/needs/inventory.ts';
-import { mirrorRule } from '../../../shared/catalog/mirror-rule.ts';
+import { mirrorRule } from '../../../shared/catalog/china-mirrors.ts';
 import { defaultVersion, newestOf, releases } from '../../../shared/catalog/releases.ts';
 import { readRepository } from '../../../shared/catalog/systems/repository.ts';
 import { bundleRequest, type BundleRequest } from '../../../shared/contract/bundle-builds.ts';

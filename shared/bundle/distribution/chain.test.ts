@@ -9,7 +9,7 @@ const digests = [...sizes.keys()];
 const wants = fc
   .tuple(...hosts.map(() => fc.subarray(digests)))
   .map((each) => new Map(hosts.map((host, i) => [host, each[i] ?? []])));
-const heldOf = fc
+const hostBlobs = fc
   .tuple(...digests.map(() => fc.record({ part: fc.double({ min: 0, max: 1, noNaN: true }), complete: fc.boolean() })))
   .map(
     (each) =>
@@ -21,30 +21,30 @@ const heldOf = fc
         }),
       ),
   );
-const held = fc.tuple(...hosts.map(() => heldOf)).map((each) => new Map(hosts.map((host, i) => [host, each[i] ?? new Map()])));
-const road: fc.Arbitrary<ChainTopology> = fc.record({
+const held = fc.tuple(...hosts.map(() => hostBlobs)).map((each) => new Map(hosts.map((host, i) => [host, each[i] ?? new Map()])));
+const anyTopology: fc.Arbitrary<ChainTopology> = fc.record({
   senders: fc.subarray(hosts).map((some) => new Set(some)),
   receivers: fc.subarray(hosts).map((some) => new Set(some)),
   blocked: fc.array(fc.tuple(fc.constantFrom(...hosts), fc.constantFrom(...hosts)), { maxLength: 6 }),
 });
-const shipment: fc.Arbitrary<Shipment> = fc.record({ wants, held, sizes: fc.constant(sizes) });
-const everyone: ChainTopology = { senders: new Set(hosts), receivers: new Set(hosts), blocked: [] };
+const anyShipment: fc.Arbitrary<Shipment> = fc.record({ wants, held, sizes: fc.constant(sizes) });
+const fullMesh: ChainTopology = { senders: new Set(hosts), receivers: new Set(hosts), blocked: [] };
 
-const lacks = ({ wants: all, held: of }: Shipment, host: string): string[] =>
-  (all.get(host) ?? []).filter((digest) => !of.get(host)?.get(digest)?.complete);
+const missingDigests = ({ wants: all, held: heldByHost }: Shipment, host: string): string[] =>
+  (all.get(host) ?? []).filter((digest) => !heldByHost.get(host)?.get(digest)?.complete);
 
-/** Simulates a chain and returns the blobs that each host has afterwards. @throws if a host waits for data that nobody sends */
-function executed(of: Shipment, { links }: Chain): Map<string, Map<string, Held>> {
-  const after = new Map(hosts.map((host) => [host, new Map(of.held.get(host))]));
+/** Simulates a chain and returns each host's blobs afterwards. Fails if a host waits for data that no host sends. */
+function simulateChain(shipment: Shipment, { links }: Chain): Map<string, Map<string, Held>> {
+  const after = new Map(hosts.map((host) => [host, new Map(shipment.held.get(host))]));
   for (const [i, { host, items }] of links.entries()) {
-    const before = links[i - 1]?.items.filter(({ onward }) => onward).map(({ digest, from }) => `${digest} ${from}`);
-    const wire = items.filter(({ source }) => source === 'wire').map(({ digest, from }) => `${digest} ${from}`);
-    if (before) expect(wire).toEqual(before);
+    const sent = links[i - 1]?.items.filter(({ onward }) => onward).map(({ digest, from }) => `${digest} ${from}`);
+    const received = items.filter(({ source }) => source === 'wire').map(({ digest, from }) => `${digest} ${from}`);
+    if (sent) expect(received).toEqual(sent);
     for (const { digest, from, size, source, take } of items) {
-      const has = after.get(host)?.get(digest);
-      if (source === 'store') expect(has?.complete).toBe(true);
+      const present = after.get(host)?.get(digest);
+      if (source === 'store') expect(present?.complete).toBe(true);
       if (!take) continue;
-      expect(from).toBeLessThanOrEqual(has?.bytes ?? 0);
+      expect(from).toBeLessThanOrEqual(present?.bytes ?? 0);
       after.get(host)?.set(digest, { bytes: size, complete: true });
     }
   }
@@ -53,62 +53,62 @@ function executed(of: Shipment, { links }: Chain): Map<string, Map<string, Held>
 
 test('each host receives exactly what the previous one sends, in the same order, and sends only what it has', () => {
   fc.assert(
-    fc.property(shipment, road, (of, on) => {
-      const chain = chainOf(of, on);
-      if (chain) executed(of, chain);
+    fc.property(anyShipment, anyTopology, (shipment, topology) => {
+      const chain = chainOf(shipment, topology);
+      if (chain) simulateChain(shipment, chain);
     }),
   );
 });
 
 test('if every host can forward, one chain is enough, and the operator sends each missing blob once', () => {
   fc.assert(
-    fc.property(shipment, (of) => {
-      const chain = chainOf(of, everyone);
-      const lacking = hosts.filter((host) => lacks(of, host).length > 0);
+    fc.property(anyShipment, (shipment) => {
+      const chain = chainOf(shipment, fullMesh);
+      const incompleteHosts = hosts.filter((host) => missingDigests(shipment, host).length > 0);
       if (!chain) {
-        expect(lacking).toEqual([]);
+        expect(incompleteHosts).toEqual([]);
         return;
       }
-      const after = executed(of, chain);
-      for (const host of hosts) expect(lacks({ ...of, held: after }, host)).toEqual([]);
-      const once = [...new Set(hosts.flatMap((host) => lacks(of, host)))].reduce(
+      const after = simulateChain(shipment, chain);
+      for (const host of hosts) expect(missingDigests({ ...shipment, held: after }, host)).toEqual([]);
+      const uniqueBytes = [...new Set(hosts.flatMap((host) => missingDigests(shipment, host)))].reduce(
         (sum, digest) => sum + (sizes.get(digest) ?? 0),
         0,
       );
-      expect(operatorBytes(chain)).toBeLessThanOrEqual(once);
+      expect(operatorBytes(chain)).toBeLessThanOrEqual(uniqueBytes);
     }),
   );
 });
 
-test('hosts are only connected where that is possible and has not failed before', () => {
+test('links only hosts that can send and receive, and never a pair that failed before', () => {
   fc.assert(
-    fc.property(shipment, road, (of, on) => {
-      const row = chainOf(of, on)?.links.map(({ host }) => host) ?? [];
-      for (const [i, host] of row.slice(0, -1).entries()) {
-        expect(on.senders.has(host)).toBe(true);
-        expect(on.receivers.has(row[i + 1] ?? '')).toBe(true);
-        expect(on.blocked).not.toContainEqual([host, row[i + 1]]);
+    fc.property(anyShipment, anyTopology, (shipment, topology) => {
+      const order = chainOf(shipment, topology)?.links.map(({ host }) => host) ?? [];
+      for (const [i, host] of order.slice(0, -1).entries()) {
+        expect(topology.senders.has(host)).toBe(true);
+        expect(topology.receivers.has(order[i + 1] ?? '')).toBe(true);
+        expect(topology.blocked).not.toContainEqual([host, order[i + 1]]);
       }
-      expect(new Set(row).size).toBe(row.length);
+      expect(new Set(order).size).toBe(order.length);
     }),
   );
 });
 
-const none = { held: new Map(), sizes };
-const rowOf = (chain: Chain | undefined) => chain?.links.map(({ host }) => host);
+const nothingHeld = { held: new Map(), sizes };
+const hostOrder = (chain: Chain | undefined) => chain?.links.map(({ host }) => host);
 
 test('the first master comes first, and its first blobs are sent first', () => {
   const chain = chainOf(
     {
-      ...none,
+      ...nothingHeld,
       wants: new Map([
         ['m1', ['blob3', 'blob0']],
         ['w1', ['blob0', 'blob2']],
       ]),
     },
-    everyone,
+    fullMesh,
   );
-  expect(rowOf(chain)).toEqual(['m1', 'w1']);
+  expect(hostOrder(chain)).toEqual(['m1', 'w1']);
   expect(chain?.links[0]?.items.map(({ digest, take, onward }) => [digest, take, onward])).toEqual([
     ['blob3', true, false],
     ['blob0', true, true],
@@ -133,9 +133,9 @@ test('after a host in the middle failed, the hosts before it send its blobs, and
         ['w1', half],
       ]),
     },
-    { ...everyone, blocked: [['m1', 'm2']] },
+    { ...fullMesh, blocked: [['m1', 'm2']] },
   );
-  expect(rowOf(chain)).toEqual(['m1', 'm3', 'w1']);
+  expect(hostOrder(chain)).toEqual(['m1', 'm3', 'w1']);
   expect(chain && operatorBytes(chain)).toBe(0);
   expect(chain?.links[0]?.items.find(({ digest }) => digest === 'blob3')).toMatchObject({
     from: 150,
@@ -145,14 +145,12 @@ test('after a host in the middle failed, the hosts before it send its blobs, and
 });
 
 test('hosts that cannot forward come last', () => {
-  const on = { ...everyone, senders: new Set(['m2', 'w1']) };
-  expect(rowOf(chainOf({ ...none, wants: new Map(['m1', 'm2', 'w1'].map((host) => [host, digests])) }, on))).toEqual([
-    'm2',
-    'w1',
-    'm1',
-  ]);
+  const topology = { ...fullMesh, senders: new Set(['m2', 'w1']) };
+  expect(
+    hostOrder(chainOf({ ...nothingHeld, wants: new Map(['m1', 'm2', 'w1'].map((host) => [host, digests])) }, topology)),
+  ).toEqual(['m2', 'w1', 'm1']);
 });
 
-test('no chain is made if nothing is missing', () => {
-  expect(chainOf({ ...none, wants: new Map([['m1', []]]) }, everyone)).toBeUndefined();
+test('builds no chain if no blob is missing', () => {
+  expect(chainOf({ ...nothingHeld, wants: new Map([['m1', []]]) }, fullMesh)).toBeUndefined();
 });

@@ -4,7 +4,7 @@ export interface Held {
   readonly complete: boolean;
 }
 
-/** What has to be distributed, to which hosts, and what they already have. */
+/** The blobs to distribute, their target hosts, and what each host already has. */
 export interface Shipment {
   /** The digests that each host needs, the most urgent first; the most important hosts first. */
   readonly wants: ReadonlyMap<string, readonly string[]>;
@@ -14,7 +14,7 @@ export interface Shipment {
   readonly held: ReadonlyMap<string, ReadonlyMap<string, Held>>;
 }
 
-/** Which hosts can take part in a chain, and which pairs cannot be connected. */
+/** The hosts that can take part in a chain, and the pairs that cannot connect. */
 export interface ChainTopology {
   /** Hosts that can send to another host. */
   readonly senders: ReadonlySet<string>;
@@ -24,21 +24,21 @@ export interface ChainTopology {
   readonly blocked: readonly (readonly [from: string, to: string])[];
 }
 
-/** What one host of a chain does with one blob. */
+/** The transfer of one blob on one host of a chain. */
 export interface Item {
   readonly digest: string;
   /** The transfer starts after this many bytes. */
   readonly from: number;
   readonly size: number;
-  /** Where it comes from: the previous host (for the first one the operator), or the host's own store. */
+  /** `wire`: from the previous host (the operator's machine for the first one). `store`: from the host's own blob store. */
   readonly source: 'wire' | 'store';
-  /** Whether the host keeps the blob or only forwards it. */
+  /** Whether the host stores the blob or only forwards it. */
   readonly take: boolean;
-  /** Whether the host sends it to the next one. */
+  /** Whether the host forwards the blob to the next host. */
   readonly onward: boolean;
 }
 
-/** A row of hosts, each of which forwards data while receiving it. */
+/** A sequence of hosts, each of which forwards data while receiving it. */
 export interface Chain {
   readonly links: readonly { readonly host: string; readonly items: readonly Item[] }[];
 }
@@ -47,26 +47,33 @@ export interface Chain {
  * Builds a chain with as many hosts as possible. The operator sends each blob once, and only if no earlier host in the chain has
  * it. Hosts that do not fit are served by the next chain or directly. Undefined if a chain cannot help.
  */
-export function chainOf(shipment: Shipment, road: ChainTopology): Chain | undefined {
-  const lacking = new Map(
-    [...shipment.wants].map(([host, digests]) => [host, digests.filter((d) => !isComplete(shipment, host, d))]),
+export function chainOf(shipment: Shipment, topology: ChainTopology): Chain | undefined {
+  const missingByHost = new Map(
+    [...shipment.wants].map(([host, digests]) => [host, digests.filter((digest) => !isComplete(shipment, host, digest))]),
   );
-  const hosts = ordered(shipment, lacking, road);
-  const last = hosts.findLastIndex((host) => (lacking.get(host)?.length ?? 0) > 0);
-  const row = hosts.slice(0, last + 1);
-  const digests = new Set(row.flatMap((host) => lacking.get(host) ?? []));
+  const hosts = orderHosts(shipment, missingByHost, topology);
+  const last = hosts.findLastIndex((host) => (missingByHost.get(host)?.length ?? 0) > 0);
+  const order = hosts.slice(0, last + 1);
+  const digests = new Set(order.flatMap((host) => missingByHost.get(host) ?? []));
   if (digests.size === 0) return undefined;
-  const items = row.map((): Item[] => []);
+  const items = order.map((): Item[] => []);
   for (const digest of digests) {
-    const takes = row.map((host) => lacking.get(host)?.includes(digest) ?? false);
-    const [first, end] = [takes.indexOf(true), takes.lastIndexOf(true)];
-    const source = row.findLastIndex((host, i) => i < first && isComplete(shipment, host, digest));
+    const needsBlob = order.map((host) => missingByHost.get(host)?.includes(digest) ?? false);
+    const [first, end] = [needsBlob.indexOf(true), needsBlob.lastIndexOf(true)];
+    const source = order.findLastIndex((host, i) => i < first && isComplete(shipment, host, digest));
     const size = shipment.sizes.get(digest) ?? 0;
-    const from = Math.min(...row.flatMap((host, i) => (takes[i] ? [partOf(shipment, host, digest, size)] : [])));
+    const from = Math.min(...order.flatMap((host, i) => (needsBlob[i] ? [receivedBytes(shipment, host, digest, size)] : [])));
     for (let i = Math.max(source, 0); i <= end; i++)
-      items[i]?.push({ digest, from, size, source: i === source ? 'store' : 'wire', take: takes[i] ?? false, onward: i < end });
+      items[i]?.push({
+        digest,
+        from,
+        size,
+        source: i === source ? 'store' : 'wire',
+        take: needsBlob[i] ?? false,
+        onward: i < end,
+      });
   }
-  return { links: row.map((host, i) => ({ host, items: items[i] ?? [] })) };
+  return { links: order.map((host, i) => ({ host, items: items[i] ?? [] })) };
 }
 
 /** The bytes that the operator sends for a chain. */
@@ -74,43 +81,47 @@ export const operatorBytes = ({ links: [head] }: Chain): number =>
   (head?.items ?? []).reduce((sum, { source, size, from }) => sum + (source === 'wire' ? size - from : 0), 0);
 
 const isComplete = ({ held }: Shipment, host: string, digest: string): boolean => held.get(host)?.get(digest)?.complete ?? false;
-const partOf = ({ held }: Shipment, host: string, digest: string, size: number): number =>
+const receivedBytes = ({ held }: Shipment, host: string, digest: string, size: number): number =>
   Math.min(held.get(host)?.get(digest)?.bytes ?? 0, size);
 
 /**
- * Hosts that lack least come first, since they can send to the others; among equals, the most important ones. Hosts that cannot
- * forward come last.
+ * Orders the hosts of a chain: those with the most data first, since they can serve the others, then by priority. Hosts that
+ * cannot forward come last.
  */
-function ordered(shipment: Shipment, lacking: ReadonlyMap<string, readonly string[]>, road: ChainTopology): string[] {
-  const isIdle = (host: string) => (lacking.get(host) ?? []).length === 0;
-  const has = (host: string) =>
+function orderHosts(
+  shipment: Shipment,
+  missingByHost: ReadonlyMap<string, readonly string[]>,
+  topology: ChainTopology,
+): string[] {
+  const isIdle = (host: string) => (missingByHost.get(host) ?? []).length === 0;
+  const completeBytes = (host: string) =>
     (shipment.wants.get(host) ?? []).reduce(
-      (sum, d) => sum + (isComplete(shipment, host, d) ? (shipment.sizes.get(d) ?? 0) : 0),
+      (sum, digest) => sum + (isComplete(shipment, host, digest) ? (shipment.sizes.get(digest) ?? 0) : 0),
       0,
     );
-  const rest = [...shipment.wants.keys()]
-    .map((host, rank) => ({ host, rank, has: has(host), sends: road.senders.has(host), idle: isIdle(host) }))
+  const candidates = [...shipment.wants.keys()]
+    .map((host, rank) => ({ host, rank, has: completeBytes(host), sends: topology.senders.has(host), idle: isIdle(host) }))
     .filter(({ host, sends, idle }) => (idle ? sends : true) && shipment.wants.has(host))
     .sort((a, b) => Number(b.sends) - Number(a.sends) || b.has - a.has || a.rank - b.rank)
     .map(({ host }) => host);
-  const row: string[] = [];
+  const order: string[] = [];
   for (let tail: string | undefined; ;) {
-    const at = rest.findIndex((host) => tail === undefined || canHand(road, tail, host));
-    const [next] = at < 0 ? [] : rest.splice(at, 1);
-    if (next === undefined) return withoutIdle(row, isIdle, road);
-    row.push(next);
+    const index = candidates.findIndex((host) => tail === undefined || canForward(topology, tail, host));
+    const [next] = index < 0 ? [] : candidates.splice(index, 1);
+    if (next === undefined) return dropIdleHosts(order, isIdle, topology);
+    order.push(next);
     tail = next;
   }
 }
 
-/** Removes a host that lacks nothing if its neighbours can be connected directly. */
-function withoutIdle(row: readonly string[], isIdle: (host: string) => boolean, road: ChainTopology): string[] {
-  return row.reduce<string[]>((kept, host, i) => {
-    const [before, after] = [kept.at(-1), row[i + 1]];
-    const isLeftOut = isIdle(host) && before !== undefined && after !== undefined && canHand(road, before, after);
-    return isLeftOut ? kept : [...kept, host];
+/** Drops each host that needs no blob, if its neighbours can connect directly. */
+function dropIdleHosts(order: readonly string[], isIdle: (host: string) => boolean, topology: ChainTopology): string[] {
+  return order.reduce<string[]>((remaining, host, i) => {
+    const [before, after] = [remaining.at(-1), order[i + 1]];
+    const canSkip = isIdle(host) && before !== undefined && after !== undefined && canForward(topology, before, after);
+    return canSkip ? remaining : [...remaining, host];
   }, []);
 }
 
-const canHand = ({ senders, receivers, blocked }: ChainTopology, from: string, to: string): boolean =>
+const canForward = ({ senders, receivers, blocked }: ChainTopology, from: string, to: string): boolean =>
   senders.has(from) && receivers.has(to) && !blocked.some(([a, b]) => a === from && b === to);

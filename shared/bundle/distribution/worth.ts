@@ -1,32 +1,32 @@
-/** A chain has to save at least this many seconds: it costs every node processor time and logins. */
-const WORTH = 30;
-/** If sending everything several times takes less than that at 100 Mbit/s (in bytes a second), the line is not measured. */
-const SLOW_LINE = 12_500_000;
-/** The numbers of bytes that are sent to measure the line, in this order. */
-const SAMPLES = [4 * 1024 * 1024, 24 * 1024 * 1024];
-/** In seconds. Much of a shorter time may be the round trip and the host's own work, and not the line. */
-const LONG_ENOUGH = 0.6;
+/** A chain must save at least this many seconds, because it costs every node CPU time and SSH logins. */
+const MIN_SAVED_SECONDS = 30;
+/** 100 Mbit/s in bytes per second. If a chain would not save enough even at this rate, the uplink is not measured. */
+const SLOW_UPLINK_RATE = 12_500_000;
+/** The sizes of the samples that measure the uplink, in order. */
+const SAMPLE_SIZES = [4 * 1024 * 1024, 24 * 1024 * 1024];
+/** A shorter sample may mostly measure the round trip and the host's overhead instead of bandwidth. */
+const MIN_SAMPLE_SECONDS = 0.6;
 
-/** The amounts that a run would send, in bytes. */
+/** The bytes that the operator's machine would upload. */
 export interface Load {
-  /** Each blob to each host that lacks it. */
+  /** Without a chain: each blob to each host that is missing it. */
   readonly direct: number;
-  /** Each blob once. */
+  /** With a chain: each blob once. */
   readonly once: number;
 }
 
 /**
- * Whether a chain saves enough time. A line is at least as fast as a sample says, so one sample can speak against a chain. To speak for it,
- * a sample has to be the largest, or to take long enough.
- * @param send sends so many bytes over the operator's line, and returns the seconds that it took
+ * Whether a chain saves enough time. A sample gives a lower bound of the bandwidth, so any sample can rule a chain out. To choose
+ * a chain, the sample must be the largest one or take long enough.
+ * @param send uploads this many bytes from the operator's machine, and returns the seconds taken
  */
 export async function isChainWorth({ direct, once }: Load, send: (bytes: number) => Promise<number>): Promise<boolean> {
-  const savesEnoughAt = (rate: number) => (direct - once) / rate >= WORTH;
-  if (!savesEnoughAt(SLOW_LINE)) return false;
-  for (const bytes of SAMPLES) {
+  const savesEnoughAt = (rate: number) => (direct - once) / rate >= MIN_SAVED_SECONDS;
+  if (!savesEnoughAt(SLOW_UPLINK_RATE)) return false;
+  for (const bytes of SAMPLE_SIZES) {
     const seconds = await send(bytes);
     if (!savesEnoughAt(bytes / seconds)) return false;
-    if (seconds >= LONG_ENOUGH) break;
+    if (seconds >= MIN_SAMPLE_SECONDS) break;
   }
   return true;
 }

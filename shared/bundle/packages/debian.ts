@@ -3,8 +3,8 @@ import type { Capability, Relation, RepositoryPackage } from './resolve.ts';
 
 // Facts: https://wiki.debian.org/DebianRepository/Format, deb822(5), Debian Policy 7.1
 
-/** Paragraphs of fields; a line that begins with a space continues the field above it. */
-function* paragraphs(text: string): Generator<ReadonlyMap<string, string>> {
+/** Parses deb822 paragraphs; a line that begins with a space continues the previous field. */
+function* parseParagraphs(text: string): Generator<ReadonlyMap<string, string>> {
   let fields = new Map<string, string>();
   let last = '';
   for (const line of text.split('\n')) {
@@ -23,72 +23,72 @@ function* paragraphs(text: string): Generator<ReadonlyMap<string, string>> {
 
 /** The SHA-256 sums of a Release file: digest and size by path. */
 export function releaseFiles(release: string): ReadonlyMap<string, { readonly digest: string; readonly size: number }> {
-  const [fields] = paragraphs(release);
+  const [fields] = parseParagraphs(release);
   const lines = (fields?.get('sha256') ?? '').split('\n').map((line) => /^([0-9a-f]{64})\s+(\d+)\s+(\S+)$/.exec(line));
   return new Map(
-    lines.flatMap((found) => (found ? [[found[3] ?? '', { digest: `sha256:${found[1]}`, size: Number(found[2]) }]] : [])),
+    lines.flatMap((match) => (match ? [[match[3] ?? '', { digest: `sha256:${match[1]}`, size: Number(match[2]) }]] : [])),
   );
 }
 
-/** When a Release file was made, and until when it is valid, in ms since the epoch; undefined where it does not say. */
+/** Parses a Release file's Date and Valid-Until, in ms since the epoch; undefined for a missing field. */
 export function releaseTimes(release: string): { readonly made: number | undefined; readonly until: number | undefined } {
-  const [fields] = paragraphs(release);
+  const [fields] = parseParagraphs(release);
   const time = (name: string) => {
-    const at = Date.parse(fields?.get(name) ?? '');
-    return Number.isNaN(at) ? undefined : at;
+    const parsed = Date.parse(fields?.get(name) ?? '');
+    return Number.isNaN(parsed) ? undefined : parsed;
   };
   return { made: time('date'), until: time('valid-until') };
 }
 
 /**
- * Whether a Release file is that of a suite: one for updates says so in its suite (Ubuntu) or code name (Debian). The main suite has a valid
- * signature too, and never expires.
+ * Whether a Release file belongs to a suite. An updates or security file names its pocket in Suite (Ubuntu) or Codename (Debian).
+ * The main suite's file could be served in its place: it is validly signed too, and never expires.
  */
 export function isOfSuite(release: string, suite: string): boolean {
   const [pocket] = /-(updates|security)$/.exec(suite) ?? [];
-  const [fields] = paragraphs(release);
+  const [fields] = parseParagraphs(release);
   const names = ['suite', 'codename'].flatMap((name) => fields?.get(name) ?? []);
   return pocket === undefined || names.length === 0 || names.some((name) => name.endsWith(pocket));
 }
 
 /** The components that a Release file names (main, contrib). */
 export function releaseComponents(release: string): string[] {
-  const [fields] = paragraphs(release);
+  const [fields] = parseParagraphs(release);
   return (fields?.get('components') ?? '').split(/\s+/).filter(isPlainPath);
 }
 
 const archs: Readonly<Record<string, RepositoryPackage['arch']>> = { amd64: 'amd64', arm64: 'arm64', all: 'any' };
 
-/** The packages of a Packages file, without those of other architectures or without a SHA-256. */
+/** Parses a Packages file, skipping packages of other architectures or without a SHA-256. */
 export function* debianPackages(text: string): Generator<RepositoryPackage> {
-  for (const fields of paragraphs(text)) {
+  for (const fields of parseParagraphs(text)) {
     const field = (name: string) => fields.get(name) ?? '';
     const arch = archs[field('architecture')];
-    const of = digest.safeParse(`sha256:${field('sha256')}`).data;
+    const sha256 = digest.safeParse(`sha256:${field('sha256')}`).data;
     const path = field('filename');
-    if (arch === undefined || of === undefined || !isPlainPath(path) || !/^\d{1,15}$/.test(field('size'))) continue;
+    if (arch === undefined || sha256 === undefined || !isPlainPath(path) || !/^\d{1,15}$/.test(field('size'))) continue;
     yield {
       name: field('package'),
       version: field('version'),
       arch,
       path,
-      digest: of,
+      digest: sha256,
       size: Number(field('size')),
-      provides: dependencies(field('provides')).flat(),
-      requires: [...dependencies(field('pre-depends')), ...dependencies(field('depends'))],
+      provides: parseDependencies(field('provides')).flat(),
+      requires: [...parseDependencies(field('pre-depends')), ...parseDependencies(field('depends'))],
       essential: field('essential') === 'yes',
     };
   }
 }
 
-/** A path below the repository that cannot lead out of it. */
+/** Whether a path is relative and cannot escape the repository. */
 export const isPlainPath = (path: string): boolean =>
   /^(?!.*(?:^|\/)\.\.?(?:\/|$))(?!.*\/\/)[A-Za-z0-9][A-Za-z0-9._+~:%\/-]*$/.test(path);
 
 const relations: Readonly<Record<string, Relation>> = { '<<': '<', '<=': '<=', '=': '=', '>=': '>=', '>>': '>' };
 
-/** `a (>= 1) | b:any, c` */
-function dependencies(text: string): Capability[][] {
+/** Parses a dependency field such as `a (>= 1) | b:any, c`. */
+function parseDependencies(text: string): Capability[][] {
   return text
     .split(',')
     .map((group) =>

@@ -22,7 +22,7 @@ const names = (wanted: string[], available: ReturnType<typeof debian>) => {
   return [packages.map(({ name, version }) => `${name} ${version}`), missing];
 };
 
-describe('packages of Debian', () => {
+describe('Debian packages', () => {
   it('include all dependencies, in the newest version that satisfies them', () => {
     const available = debian(
       { Package: 'app', Depends: 'lib (>= 1.2), base, tool:any | other' },
@@ -34,7 +34,7 @@ describe('packages of Debian', () => {
     expect(names(['app'], available)).toEqual([['app 1.0', 'lib 1.10', 'other 1.0'], []]);
   });
 
-  it('name the packages they depend on, also when they ask for them by another name', () => {
+  it('list their dependencies by package name, also those required by a virtual name', () => {
     const available = debian(
       { Package: 'app', Depends: 'lib, mail, base' },
       { Package: 'lib', Depends: 'app' },
@@ -42,14 +42,14 @@ describe('packages of Debian', () => {
       { Package: 'postfix', Provides: 'mail' },
     );
     const { needs } = resolvePackages(['app'], available, compareDebian);
-    expect(Object.fromEntries([...needs].map(([{ name }, its]) => [name, its]))).toEqual({
+    expect(Object.fromEntries([...needs].map(([{ name }, dependencies]) => [name, dependencies]))).toEqual({
       app: ['lib', 'postfix'],
       lib: ['app'],
       postfix: [],
     });
   });
 
-  it('can satisfy a dependency by what they provide, also with a version', () => {
+  it('satisfy a dependency through Provides, with or without a version', () => {
     const available = debian(
       { Package: 'a', Depends: 'mail, iface (= 3)' },
       { Package: 'postfix', Provides: 'mail, iface (= 3)' },
@@ -59,14 +59,14 @@ describe('packages of Debian', () => {
     expect(names(['a'], available)[0]).toContain('postfix 1.0');
   });
 
-  it('that are missing are named, with those whose only versions are unsuitable', () => {
+  it('are reported as missing if absent or only available in unsuitable versions', () => {
     expect(names(['x', 'a'], debian({ Package: 'a', Depends: 'lib (>> 2) | none' }, { Package: 'lib' }))).toEqual([
       ['a 1.0'],
       ['x', 'lib (> 2) | none'],
     ]);
   });
 
-  it('with a path that leads out of the repository, or without a digest, are ignored', () => {
+  it('are ignored if their path escapes the repository or they have no digest', () => {
     expect(
       debian(
         { Package: 'a', Filename: '../../etc/passwd' },
@@ -94,21 +94,21 @@ const requires = (...entries: string[]) =>
 
 const rpmPackages = (xml: string) => rpmPackageReader()(xml);
 
-describe('packages of rpm', () => {
-  it('are the same in whatever pieces the list arrives, and each is given as soon as it ends', () => {
+describe('RPM packages', () => {
+  it('are parsed the same for any chunk size, each as soon as its element ends', () => {
     const xml = metadata(rpm('a', '<packager>&lt;/package&gt;</packager>'), rpm('b', requires('name="a"')));
     const whole = rpmPackages(xml);
     expect(whole.map(({ name }) => name)).toEqual(['a', 'b']);
     for (let size = 1; size < 40; size++) {
-      const pieces = xml.match(new RegExp(`[^]{1,${size}}`, 'g')) ?? [];
-      expect(pieces.flatMap(rpmPackageReader())).toEqual(whole);
+      const chunks = xml.match(new RegExp(`[^]{1,${size}}`, 'g')) ?? [];
+      expect(chunks.flatMap(rpmPackageReader())).toEqual(whole);
     }
     expect(rpmPackages(xml.slice(0, xml.indexOf('<name>b')))).toEqual([whole[0]]);
   });
 
-  it('are refused if one never ends', () => {
-    const [read, piece] = [rpmPackageReader(), 'x'.repeat(1024 ** 2)];
-    expect(() => Array.from({ length: 65 }, () => read(piece))).toThrow('without an end');
+  it('are rejected if an element is never closed', () => {
+    const [read, chunk] = [rpmPackageReader(), 'x'.repeat(1024 ** 2)];
+    expect(() => Array.from({ length: 65 }, () => read(chunk))).toThrow('without an end');
   });
 
   it('do not need a kernel from the repository for its symbols', () => {
@@ -134,15 +134,15 @@ describe('packages of rpm', () => {
     expect(packages[0]).toMatchObject({ version: '1.0-1', arch: 'any', licence: 'MIT', size: 10 });
   });
 
-  it('with kernel modules are found for one kernel, by their full name', () => {
-    const ofKernel = (release: string) =>
+  it('resolve the extra modules of one kernel by their full name', () => {
+    const modulesPackage = (release: string) =>
       rpm('kernel-modules-extra', '').replace('noarch', 'x86_64').replace('rel="1"', `rel="${release}"`);
-    const available = rpmPackages(metadata(ofKernel('55.el10'), ofKernel('124.el10')));
+    const available = rpmPackages(metadata(modulesPackage('55.el10'), modulesPackage('124.el10')));
     const { packages } = resolvePackages(['kernel-modules-extra-1.0-55.el10.x86_64'], available, compareRpm);
     expect(packages.map(({ version }) => version)).toEqual(['1.0-55.el10']);
   });
 
-  it('are found through repomd.xml, whose path may not lead out of the repository', () => {
+  it('are located through repomd.xml, whose path must not escape the repository', () => {
     const repomd = (href: string) =>
       `<repomd><data type="other"><checksum type="sha256">${hex}</checksum><location href="x"/></data>
        <data type="primary"><checksum type="sha256">${hex}</checksum><location href="${href}"/><size>12</size></data></repomd>`;

@@ -3,7 +3,7 @@ import type { CompareVersions } from './versions.ts';
 
 export type Relation = '<' | '<=' | '=' | '>=' | '>';
 
-/** A dependency: a name, perhaps with limits on the version. */
+/** A dependency: a name with an optional version constraint. */
 export interface Capability {
   readonly name: string;
   readonly relation?: Relation | undefined;
@@ -22,7 +22,7 @@ export interface RepositoryPackage {
   readonly licence?: string | undefined;
   /** Other names that it provides, each with a version. */
   readonly provides: readonly Capability[];
-  /** Its dependencies; one alternative of each is enough. */
+  /** Each dependency is a list of alternatives, of which one is enough. */
   readonly requires: readonly (readonly Capability[])[];
   /** Whether every installation of the system has it. */
   readonly essential: boolean;
@@ -46,14 +46,14 @@ export function resolvePackages<P extends RepositoryPackage>(
   compare: CompareVersions,
 ): Resolved<P> {
   const byName = new Map<string, { readonly by: P; readonly version: string | undefined; readonly own: boolean }[]>();
-  const offer = (name: string, by: P, version: string | undefined, own: boolean) => {
-    const offers = byName.get(name);
-    if (offers) offers.push({ by, version, own });
-    else byName.set(name, [{ by, version, own }]);
+  const addProvider = (name: string, provider: P, version: string | undefined, isOwnName: boolean) => {
+    const providers = byName.get(name);
+    if (providers) providers.push({ by: provider, version, own: isOwnName });
+    else byName.set(name, [{ by: provider, version, own: isOwnName }]);
   };
-  for (const one of available) {
-    offer(one.name, one, one.version, true);
-    for (const { name, version } of one.provides) if (name !== one.name) offer(name, one, version, false);
+  for (const entry of available) {
+    addProvider(entry.name, entry, entry.version, true);
+    for (const { name, version } of entry.provides) if (name !== entry.name) addProvider(name, entry, version, false);
   }
 
   const chosen = new Set<P>();
@@ -64,37 +64,40 @@ export function resolvePackages<P extends RepositoryPackage>(
     const order = compare(version, wanted);
     return { '<': order < 0, '<=': order <= 0, '=': order === 0, '>=': order >= 0, '>': order > 0 }[relation];
   };
-  const offersOf = (capability: Capability) =>
+  const findProviders = (capability: Capability) =>
     (byName.get(capability.name) ?? []).filter(({ version }) => satisfies(version, capability));
 
   const queue: (readonly Capability[])[] = names.map((name) => [{ name }]);
   for (let alternatives = queue.shift(); alternatives; alternatives = queue.shift()) {
-    const offers = alternatives.flatMap(offersOf);
-    if (offers.some(({ by }) => chosen.has(by) || by.essential)) continue;
+    const providers = alternatives.flatMap(findProviders);
+    if (providers.some(({ by: provider }) => chosen.has(provider) || provider.essential)) continue;
     const best = alternatives
       .map(
         (capability) =>
           // a package of that name is preferred to one that only provides it
-          offersOf(capability).toSorted((a, b) => Number(b.own) - Number(a.own) || compare(b.by.version, a.by.version))[0],
+          findProviders(capability).toSorted((a, b) => Number(b.own) - Number(a.own) || compare(b.by.version, a.by.version))[0],
       )
       .find((offer) => offer !== undefined);
     if (!best) {
-      missing.push(alternatives.map(shown).join(' | '));
+      missing.push(alternatives.map(formatCapability).join(' | '));
       continue;
     }
     chosen.add(best.by);
     queue.push(...best.by.requires);
   }
   const needs = new Map(
-    [...chosen].map((one) => {
-      const met = one.requires.flatMap(
-        (alternatives) => alternatives.flatMap(offersOf).find(({ by }) => chosen.has(by))?.by ?? [],
+    [...chosen].map((entry) => {
+      const dependencies = entry.requires.flatMap(
+        (alternatives) => alternatives.flatMap(findProviders).find(({ by: provider }) => chosen.has(provider))?.by ?? [],
       );
-      return [one, [...new Set(met.map(({ name }) => name))].filter((name) => name !== one.name).toSorted()] as const;
+      return [
+        entry,
+        [...new Set(dependencies.map(({ name }) => name))].filter((name) => name !== entry.name).toSorted(),
+      ] as const;
     }),
   );
   return { needs, packages: [...chosen].toSorted((a, b) => (a.name < b.name ? -1 : 1)), missing: [...new Set(missing)] };
 }
 
-const shown = ({ name, relation, version }: Capability): string =>
+const formatCapability = ({ name, relation, version }: Capability): string =>
   relation === undefined ? name : `${name} (${relation} ${version ?? ''})`;

@@ -10,34 +10,38 @@ import type { Capability, Relation, RepositoryPackage } from './resolve.ts';
  * A parser that gives repeated and single elements in the same form; attribute names begin with `@`, and only XML's own entities
  * are expanded.
  */
-const parser = (several: readonly string[]) =>
+const createParser = (arrayElements: readonly string[]) =>
   new XMLParser({
     ignoreAttributes: false,
     attributeNamePrefix: '@',
     parseTagValue: false,
     parseAttributeValue: false,
-    isArray: (name) => several.includes(name),
+    isArray: (name) => arrayElements.includes(name),
   });
 
 const checksum = z.object({ '#text': z.string(), '@type': z.string() });
 const location = z.object({ '@href': z.string() });
-const numberIn = z.coerce.number().optional();
+const optionalNumber = z.coerce.number().optional();
 const repomd = z.object({
-  repomd: z.object({ data: z.array(z.object({ '@type': z.string(), checksum, location, size: numberIn, timestamp: numberIn })) }),
+  repomd: z.object({
+    data: z.array(z.object({ '@type': z.string(), checksum, location, size: optionalNumber, timestamp: optionalNumber })),
+  }),
 });
 
-/** Where primary.xml lies below the repository, its digest, and when it was made, in ms since the epoch; undefined where repomd.xml does not say so. */
+/**
+ * Parses repomd.xml for the path, digest, size and timestamp (`made`, in ms) of primary.xml; undefined if it has no valid entry.
+ */
 export function primaryOf(
   xml: string,
 ):
   | { readonly path: string; readonly digest: string; readonly size: number | undefined; readonly made: number | undefined }
   | undefined {
-  const { data } = repomd.safeParse(parser(['data']).parse(xml));
-  const found = data?.repomd.data.find((one) => one['@type'] === 'primary');
-  const of = digest.safeParse(`sha256:${found?.checksum['#text'] ?? ''}`).data;
-  const path = found?.location['@href'] ?? '';
-  return of !== undefined && isPlainPath(path)
-    ? { path, digest: of, size: found?.size, made: found?.timestamp && found.timestamp * 1000 }
+  const { data } = repomd.safeParse(createParser(['data']).parse(xml));
+  const primary = data?.repomd.data.find((one) => one['@type'] === 'primary');
+  const sha256 = digest.safeParse(`sha256:${primary?.checksum['#text'] ?? ''}`).data;
+  const path = primary?.location['@href'] ?? '';
+  return sha256 !== undefined && isPlainPath(path)
+    ? { path, digest: sha256, size: primary?.size, made: primary?.timestamp && primary.timestamp * 1000 }
     : undefined;
 }
 
@@ -72,81 +76,82 @@ const archs: Readonly<Record<string, RepositoryPackage['arch']>> = { x86_64: 'am
 const relations: Readonly<Record<string, Relation>> = { LT: '<', LE: '<=', EQ: '=', GE: '>=', GT: '>' };
 
 /**
- * What every installation has, and with it whatever these need: another build of glibc would require its own language packs, which differ between
- * hosts.
+ * Packages that every installation has, so their dependencies are not resolved: another build of glibc would require its own
+ * language packs, which differ between hosts.
  */
-const always: ReadonlySet<string> = new Set([
+const essentialPackages: ReadonlySet<string> = new Set([
   ...['basesystem', 'bash', 'coreutils', 'filesystem', 'glibc', 'glibc-common', 'rpm', 'setup', 'systemd'],
 ]);
 
 const endTag = '</package>';
-/** The most characters that describe one package. */
-const largestElement = 64 * 1024 ** 2;
-/** A kernel lists tens of thousands of symbols, for modules. Those need the kernel that the host runs, not one from a bundle. */
+/** The maximum length of one package element. */
+const maxElementLength = 64 * 1024 ** 2;
+/** A kernel provides tens of thousands of symbols. Modules need them from the running kernel, not from one in the bundle. */
 const kernelSymbol = /<rpm:entry name="(?:kernel|ksym)\([^<>]*\/>\s*/g;
 
 /**
- * Reads a primary.xml from consecutive pieces of its text, holding only one package at a time. Each call returns the packages that end in
- * its piece, without those of other architectures or without a SHA-256. @throws if it is not XML
+ * Parses primary.xml chunk by chunk, buffering only one package at a time. Each call returns the packages that end in its chunk,
+ * except those of other architectures or without a SHA-256.
+ * @throws if it is not XML
  */
-export function rpmPackageReader(): (piece: string) => RepositoryPackage[] {
-  const xml = parser(['rpm:entry', 'file']);
-  let held = '';
+export function rpmPackageReader(): (chunk: string) => RepositoryPackage[] {
+  const xml = createParser(['rpm:entry', 'file']);
+  let buffered = '';
   /** May be the beginning of an end tag. */
   let tail = '';
-  return (piece) => {
-    const ended = `${tail}${piece}`.split(endTag);
+  return (chunk) => {
+    const ended = `${tail}${chunk}`.split(endTag);
     const rest = ended.pop() ?? '';
     const packages = ended.flatMap((end) => {
-      const text = `${held}${end}${endTag}`;
-      held = '';
+      const text = `${buffered}${end}${endTag}`;
+      buffered = '';
       const start = text.search(/<package[\s>]/);
       const { data } = element.safeParse(start < 0 ? undefined : xml.parse(text.slice(start).replace(kernelSymbol, '')));
-      return (data && packageOf(data.package)) ?? [];
+      return (data && toRepositoryPackage(data.package)) ?? [];
     });
-    held += rest.slice(0, -endTag.length);
+    buffered += rest.slice(0, -endTag.length);
     tail = rest.slice(-endTag.length);
-    if (held.length > largestElement) throw new SyntaxError('a package without an end');
+    if (buffered.length > maxElementLength) throw new SyntaxError('a package without an end');
     return packages;
   };
 }
 
-function packageOf(read: z.infer<typeof rpmPackage>): RepositoryPackage | undefined {
-  const arch = archs[read.arch];
-  const of = digest.safeParse(`sha256:${read.checksum['#text']}`).data;
-  if (typeof arch !== 'string' || of === undefined || !isPlainPath(read.location['@href'])) return undefined;
-  const files = (read.format.file ?? []).map((file) => (typeof file === 'string' ? file : file['#text']));
+function toRepositoryPackage(raw: z.infer<typeof rpmPackage>): RepositoryPackage | undefined {
+  const arch = archs[raw.arch];
+  const sha256 = digest.safeParse(`sha256:${raw.checksum['#text']}`).data;
+  if (typeof arch !== 'string' || sha256 === undefined || !isPlainPath(raw.location['@href'])) return undefined;
+  const files = (raw.format.file ?? []).map((file) => (typeof file === 'string' ? file : file['#text']));
   // the extra modules are requested for one kernel, by their full name
-  const fullName = read.name.endsWith('-modules-extra')
-    ? [`${read.name}-${read.version['@ver']}-${read.version['@rel']}.${read.arch}`]
+  const fullName = raw.name.endsWith('-modules-extra')
+    ? [`${raw.name}-${raw.version['@ver']}-${raw.version['@rel']}.${raw.arch}`]
     : [];
   return {
-    name: read.name,
-    version: evr(read.version) ?? '',
+    name: raw.name,
+    version: formatEvr(raw.version) ?? '',
     arch,
-    path: read.location['@href'],
-    digest: of,
-    size: Number(read.size['@package']),
-    licence: read.format['rpm:license'],
+    path: raw.location['@href'],
+    digest: sha256,
+    size: Number(raw.size['@package']),
+    licence: raw.format['rpm:license'],
     provides: [
-      ...(read.format['rpm:provides']?.['rpm:entry'] ?? []).map(capability),
+      ...(raw.format['rpm:provides']?.['rpm:entry'] ?? []).map(toCapability),
       ...[...files, ...fullName].map((name) => ({ name })),
     ],
-    requires: (read.format['rpm:requires']?.['rpm:entry'] ?? [])
-      // what rpm itself can do, and conditions, which depend on what is installed
+    requires: (raw.format['rpm:requires']?.['rpm:entry'] ?? [])
+      // skip rpmlib features, and boolean dependencies, which depend on what is installed
       .filter(({ '@name': name }) => !name.startsWith('rpmlib(') && !name.startsWith('('))
-      .map((required) => [capability(required)]),
-    essential: always.has(read.name),
+      .map((required) => [toCapability(required)]),
+    essential: essentialPackages.has(raw.name),
   };
 }
 
-const capability = (one: z.infer<typeof entry>): Capability => ({
+const toCapability = (one: z.infer<typeof entry>): Capability => ({
   name: one['@name'],
   relation: relations[one['@flags'] ?? ''],
-  version: evr(one),
+  version: formatEvr(one),
 });
 
-function evr({ '@epoch': epoch, '@ver': version, '@rel': release }: Partial<z.infer<typeof entry>>): string | undefined {
+function formatEvr({ '@epoch': epoch, '@ver': version, '@rel': release }: Partial<z.infer<typeof entry>>): string | undefined {
   if (version === undefined) return undefined;
   return `${epoch === undefined || epoch === '0' ? '' : `${epoch}:`}${version}${release === undefined ? '' : `-${release}`}`;
 }

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { compareDebian, compareRpm } from './versions.ts';
 
 // cases from the documentation and tests of dpkg and rpm
-describe("Debian's order", () => {
+describe('comparing Debian versions', () => {
   it.each([
     ['1.0', '1.0', 0],
     ['1.0~rc1', '1.0', -1],
@@ -16,12 +16,12 @@ describe("Debian's order", () => {
     ['2.36-9+deb12u9', '2.36-9+deb12u14', -1],
     ['001', '1', 0],
     ['1.0-', '1.0', 0],
-  ])('of %s and %s', (a, b, order) => {
+  ])('orders %s and %s', (a, b, order) => {
     expect([Math.sign(compareDebian(a, b)), Math.sign(compareDebian(b, a)) + 0]).toEqual([order, order === 0 ? 0 : -order]);
   });
 });
 
-describe("rpm's order", () => {
+describe('comparing RPM versions', () => {
   it.each([
     ['1.0', '1.0', 0],
     ['1.0', '2.0', -1],
@@ -36,7 +36,7 @@ describe("rpm's order", () => {
     ['1.0-2.el9', '1.0-10.el9', -1],
     ['1.0', '1.0-7', 0],
     ['1.0010', '1.9', 1],
-  ])('of %s and %s', (a, b, order) => {
+  ])('orders %s and %s', (a, b, order) => {
     expect([Math.sign(compareRpm(a, b)), Math.sign(compareRpm(b, a))]).toEqual([order, order === 0 ? 0 : -order]);
   });
 });

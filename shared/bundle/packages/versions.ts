@@ -17,7 +17,7 @@ function debianParts(version: string) {
   };
 }
 
-/** Compares non-digits and digits in turn; `~` sorts before the end of the text, letters before all other characters. */
+/** Compares alternating runs of non-digits and digits; `~` sorts before the end of the text, letters before all other characters. */
 function compareParts(a: string, b: string): number {
   const runs = (text: string): string[] => text.match(/\D+|\d+/g) ?? [];
   const [x, y] = [runs(a), runs(b)];

@@ -1,14 +1,14 @@
 import { tags } from '../../catalog/releases.ts';
 import { yaml } from '../../model/text/yaml.ts';
 
-/** The first line of these manifests. */
+/** The first line of every practice manifest, which identifies it. */
 export const practiceMark = '# a manifest for practice hosts\n';
 
 const kubeSystem = { namespace: 'kube-system' };
-const cni = { name: 'cni', hostPath: { path: '/etc/cni/net.d' } };
+const cniVolume = { name: 'cni', hostPath: { path: '/etc/cni/net.d' } };
 
 /** A DaemonSet that writes a CNI configuration. */
-const agent = (name: string, containers: readonly { readonly name: string; readonly image: string }[]) => ({
+const cniDaemonSet = (name: string, containers: readonly { readonly name: string; readonly image: string }[]) => ({
   apiVersion: 'apps/v1',
   kind: 'DaemonSet',
   metadata: { name, ...kubeSystem },
@@ -20,21 +20,25 @@ const agent = (name: string, containers: readonly { readonly name: string; reado
         hostNetwork: true,
         initContainers: [{ name: 'install-cni', image: `quay.io/calico/cni:${tags.calico}` }],
         containers,
-        volumes: [cni],
+        volumes: [cniVolume],
       },
     },
   },
 });
 
-const policies = { name: 'calico-node', image: `quay.io/calico/node:${tags.calico}`, env: [{ name: 'IP', value: 'autodetect' }] };
+const calicoNode = {
+  name: 'calico-node',
+  image: `quay.io/calico/node:${tags.calico}`,
+  env: [{ name: 'IP', value: 'autodetect' }],
+};
 const flannel = { name: 'kube-flannel', image: 'docker.io/flannel/flannel:v0.24.4' };
 
 /**
- * The manifests of pod networks in a practice package. They have the names of upstream's that Barque looks for, and little else: practice
+ * The CNI manifests in a practice bundle. They have the upstream names that Barque looks for and little else, because simulated
  * hosts only need to know what runs.
  */
 export const practiceManifests: Readonly<Record<string, string>> = {
-  'calico-vxlan.yaml': practiceMark + yaml(agent('calico-node', [policies])),
+  'calico-vxlan.yaml': practiceMark + yaml(cniDaemonSet('calico-node', [calicoNode])),
   'canal.yaml':
     practiceMark +
     yaml(
@@ -44,6 +48,25 @@ export const practiceManifests: Readonly<Record<string, string>> = {
         metadata: { name: 'canal-config', ...kubeSystem },
         data: { veth_mtu: '0', 'net-conf.json': '{}' },
       },
-      agent('canal', [policies, flannel]),
+      cniDaemonSet('canal', [calicoNode, flannel]),
     ),
+};
+
+/** The name of the sample application in a practice bundle: of its chart, and of its manifest without `.yaml`. */
+export const practiceApplication = 'hello';
+
+/** Renders the sample application's manifest. @param image the image of its pods */
+export const applicationManifest = (image: string): string => {
+  const labels = { app: practiceApplication };
+  const deployment = {
+    apiVersion: 'apps/v1',
+    kind: 'Deployment',
+    metadata: { name: practiceApplication, namespace: 'default' },
+    spec: {
+      replicas: 2,
+      selector: { matchLabels: labels },
+      template: { metadata: { labels }, spec: { containers: [{ name: practiceApplication, image }] } },
+    },
+  };
+  return practiceMark + yaml(deployment);
 };

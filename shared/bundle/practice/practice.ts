@@ -5,12 +5,12 @@ import { practiceMark } from './network-manifests.ts';
 /** The kernel version of every practice host, which identifies it. */
 export const practiceKernel = '6.1.0-28-practice-amd64';
 
-/** The suffix of the version of every program and chart in a practice bundle: they are empty. */
+/** The version suffix of every binary and chart in a practice bundle; these are empty files. */
 export const practiceVersion = '+practice';
 
 export const isPracticeHost = ({ kernel }: Pick<HostFacts, 'kernel'>): boolean => kernel === practiceKernel;
 
-/** Whether a bundle is for practice: all its programs, charts and manifests are made for practice, and it has only images besides. */
+/** Whether a bundle is for practice mode: all its binaries, charts and manifests are practice ones, and the rest are images. */
 export const isPracticeBundle = ({ parts }: Pick<BundleManifest, 'parts'>): boolean =>
   parts.some(({ kind }) => kind === 'binary') && parts.every(isForPractice);
 
@@ -20,5 +20,5 @@ function isForPractice(part: BundlePart): boolean {
   return part.kind === 'image';
 }
 
-/** The path of the practice bundle that upgrades a practice cluster, beside the one that deploys it. */
+/** The path of the upgrade bundle that is stored beside a practice bundle. */
 export const upgradeBundleOf = (bundle: string): string => bundle.replace(/(-upgrade)?$/, '-upgrade');

@@ -1,12 +1,12 @@
 import type { Language } from '../../model/language.ts';
 
-/** A cluster in documents; documents of a practice cluster say that it is simulated. */
+/** A cluster as documents name it; a practice cluster is labelled as simulated. */
 export interface NamedCluster {
   readonly name: string;
   readonly practice?: boolean | undefined;
 }
 
-/** How a document says that a cluster is simulated: in a sentence, and in two words beside its name. */
+/** The labels that mark a cluster as simulated: a sentence (`note`), and a short suffix for its name (`mark`). */
 export const practiceWords: Readonly<Record<Language, { readonly note: string; readonly mark: string }>> = {
   en: {
     note: 'Practice mode: these nodes exist only in the program. Nothing is installed on a server.',

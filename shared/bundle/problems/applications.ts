@@ -18,7 +18,7 @@ const addImages = {
   ],
 };
 
-/** Problems with the manifests and charts that go into a bundle. The first four end a build; the others are its warnings. */
+/** Problems with the manifests and charts that go into a bundle. The first four fail the build; the others are warnings. */
 export const bundleApplicationProblems = {
   'build.manifest-invalid': kind<{ path: string; line: number; reason: string }>({
     retry: false,
@@ -28,7 +28,7 @@ export const bundleApplicationProblems = {
       expected: 'YAML or JSON that kubectl can apply',
       remedies: [
         'Correct the file at or near this line',
-        'To carry it along without reading it, give it another ending, such as .txt',
+        'To bundle it as a plain file, give it another extension, such as .txt',
       ],
     }),
     zh: (p) => ({
@@ -46,7 +46,7 @@ export const bundleApplicationProblems = {
       expected: `at most ${mebibytes(p.most)}`,
       remedies: [
         'Split a single large file at a --- line, or bundle the application as a Helm chart',
-        'To carry a file along without reading it, give it another ending, such as .txt',
+        'To bundle it as a plain file, give it another extension, such as .txt',
       ],
     }),
     zh: (p) => ({
@@ -83,7 +83,7 @@ export const bundleApplicationProblems = {
       what: 'Two different manifests or charts have the same name',
       found: p.name,
       expected: 'one of each name, because the spec refers to them by name',
-      remedies: ['Rename one of the files', 'Of a chart, give only one version'],
+      remedies: ['Rename one of the files', 'Include only one version of each chart'],
     }),
     zh: (p) => ({
       what: '两个不同的清单或 chart 同名',
@@ -184,7 +184,7 @@ export const bundleApplicationProblems = {
   'build.resource-pulls': kind<{ source: string; objects: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Pods that an operator makes always pull their images, which fails without a registry',
+      what: 'Pods that an operator creates always pull their images, which fails without a registry',
       found: `${p.source}: ${list(p.objects)}`,
       expected: 'imagePullPolicy: IfNotPresent',
       remedies: ['Set the pull policy to IfNotPresent in the manifest, or in the values of the chart in the spec'],
@@ -244,8 +244,9 @@ export const bundleApplicationProblems = {
   'build.plain-file': kind<{ file: string; why: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A file is bundled as a plain file: it cannot be an application, and no images were taken for it',
-      found: p.why === 'name' ? `${p.file} looks like a manifest, but has another ending` : `${p.file} has no Kubernetes objects`,
+      what: 'A file is bundled as a plain file: it cannot be an application, and no images were bundled for it',
+      found:
+        p.why === 'name' ? `${p.file} looks like a manifest, but has another extension` : `${p.file} has no Kubernetes objects`,
       expected: 'for a manifest: objects with apiVersion, kind and metadata, in a .yaml, .yml or .json file',
       remedies: [`If it is meant as a manifest, ${p.why === 'name' ? 'rename it' : 'check its content'} and build again`],
     }),

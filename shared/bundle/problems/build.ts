@@ -3,7 +3,7 @@ import { kind } from '../../problems/define.ts';
 import { because } from '../../problems/file-faults.ts';
 import { repositoryProblems } from './repositories.ts';
 
-const where = {
+const mirrorRemedy = {
   en: {
     cli: 'If you use a mirror, add a rule: --mirror HOST=MIRROR/PATH',
     window: 'If you use a mirror, add or correct its rule under “Mirrors”: HOST=MIRROR/PATH',
@@ -101,11 +101,11 @@ export const bundleBuildProblems = {
       found: p.programs.join(', '),
       expected: "a digest in Barque's catalogue",
       remedies: [
-        'Nothing is to be done if you trust these servers',
+        'No action is needed if you trust these servers',
         {
-          cli: 'Otherwise give the checksums that the makers publish with --program-sha256: a program that matches is no longer listed',
+          cli: 'Otherwise give the upstream checksums with --program-sha256: a program that matches is no longer listed',
           window:
-            'Otherwise enter the checksums that the makers publish under “Checksums of programs”: a program that matches is no longer listed',
+            'Otherwise enter the upstream checksums under “Checksums of programs”: a program that matches is no longer listed',
         },
       ],
     }),
@@ -164,7 +164,7 @@ export const bundleBuildProblems = {
         'Start again: the download continues where it stopped',
         { cli: 'Set HTTPS_PROXY if you use a proxy', window: 'If you use a proxy, enter it under “Downloads”' },
         { cli: 'In mainland China: --mirror china', window: 'In mainland China, choose “Add mirrors for mainland China”' },
-        where.en,
+        mirrorRemedy.en,
       ],
     }),
     zh: (p) => ({
@@ -175,7 +175,7 @@ export const bundleBuildProblems = {
         '再次执行即可：已下载的部分会保留，从中断处继续',
         { cli: '如有代理，请设置 HTTPS_PROXY', window: '如有代理，请在“获取方式”中填写' },
         { cli: '在中国大陆可使用：--mirror china', window: '在中国大陆可点击“添加国内镜像站”' },
-        where.zh,
+        mirrorRemedy.zh,
       ],
     }),
   }),
@@ -186,13 +186,15 @@ export const bundleBuildProblems = {
       found: `${p.url} answers ${p.status}`,
       expected: 'the requested file',
       remedies:
-        p.status === 404 ? ['Check the name and the version', where.en] : ['Check that this account may download it', where.en],
+        p.status === 404
+          ? ['Check the name and the version', mirrorRemedy.en]
+          : ['Check that this account may download it', mirrorRemedy.en],
     }),
     zh: (p) => ({
       what: '下载被拒绝',
       found: `${p.url} 返回 ${p.status}`,
       expected: '返回内容',
-      remedies: p.status === 404 ? ['检查名称和版本', where.zh] : ['确认该账号有权下载', where.zh],
+      remedies: p.status === 404 ? ['检查名称和版本', mirrorRemedy.zh] : ['确认该账号有权下载', mirrorRemedy.zh],
     }),
   }),
   'build.package-replaced': kind<{ url: string; status: number; snapshot: string; reason: string }>({
@@ -202,7 +204,7 @@ export const bundleBuildProblems = {
       found: `${p.url} answers ${p.status}; ${p.snapshot}: ${because(p.reason, 'en')}`,
       expected: 'the pinned version of the package at one of these addresses',
       remedies: [
-        'Try again later: snapshot.debian.org limits downloads, and what has arrived is kept',
+        'Try again later: snapshot.debian.org limits downloads, and finished downloads stay in the cache',
         {
           cli: 'Allow snapshot.debian.org in the proxy or firewall, or add a rule: --mirror snapshot.debian.org=MIRROR/PATH',
           window: 'Allow snapshot.debian.org in the proxy or firewall, or add or correct its rule under “Mirrors”',
@@ -227,8 +229,8 @@ export const bundleBuildProblems = {
   'build.going-on': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'A bundle is being made already',
-      found: `${p.path} is being made`,
+      what: 'A bundle is already being built',
+      found: `${p.path} is being built`,
       expected: 'one bundle at a time',
       remedies: ['Wait until it is finished, or stop it'],
     }),
@@ -272,10 +274,10 @@ export const bundleBuildProblems = {
   'build.defect': kind<{ reason: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The bundle could not be made',
+      what: 'The bundle could not be built',
       found: p.reason,
       expected: 'a bundle',
-      remedies: ['Try again: what has arrived is kept', 'Otherwise this is a defect of Barque: report it'],
+      remedies: ['Try again: finished downloads stay in the cache', 'Otherwise this is a defect of Barque: report it'],
     }),
     zh: (p) => ({
       what: '无法制作离线包',
@@ -288,10 +290,7 @@ export const bundleBuildProblems = {
     retry: false,
     en: (p) => ({
       what: 'A login is needed',
-      found:
-        p.known === 'yes'
-          ? `${p.host} refuses the login that is given for it`
-          : `${p.host} wants a login, and none is given for it`,
+      found: p.known === 'yes' ? `${p.host} rejects the configured login` : `${p.host} requires a login, and none is configured`,
       expected: `a login for ${p.host}`,
       remedies: [
         {
@@ -333,13 +332,13 @@ export const bundleBuildProblems = {
       what: 'A download has the wrong format',
       found: `${p.url}: ${because(p.reason, 'en')}`,
       expected: 'the format that the catalogue or the protocol defines',
-      remedies: ['Check what this address returns', where.en],
+      remedies: ['Check what this address returns', mirrorRemedy.en],
     }),
     zh: (p) => ({
       what: '下载内容的格式不符合要求',
       found: `${p.url}：${because(p.reason, 'zh')}`,
       expected: '符合目录或协议的格式',
-      remedies: ['检查该地址提供的内容', where.zh],
+      remedies: ['检查该地址提供的内容', mirrorRemedy.zh],
     }),
   }),
   'build.no-platform': kind<{ image: string; arch: string; held: readonly string[] }>({

@@ -10,13 +10,15 @@ const copyAgain = {
 
 /** Why something is not a bundle: the path is empty, a file is missing, or Barque did not write it. */
 export type NoBundle = 'nothing-there' | 'lacks' | 'foreign';
-const noBundle = {
+const noBundleReasons = {
   'nothing-there': { en: 'there is nothing', zh: '不存在' },
   lacks: { en: 'it lacks', zh: '其中没有' },
   foreign: { en: 'Barque did not write it', zh: '不是 Barque 生成的文件' },
 } as const satisfies Record<NoBundle, Record<'en' | 'zh', string>>;
-const whyNone = ({ path, reason, document }: { path: string; reason: NoBundle; document: string }, language: 'en' | 'zh') =>
-  `${path}${language === 'en' ? ': ' : '：'}${noBundle[reason][language]}${document === '' ? '' : ` ${document}`}`;
+const describeNoBundle = (
+  { path, reason, document }: { path: string; reason: NoBundle; document: string },
+  language: 'en' | 'zh',
+) => `${path}${language === 'en' ? ': ' : '：'}${noBundleReasons[reason][language]}${document === '' ? '' : ` ${document}`}`;
 
 /** Problems with a bundle: its format, its blobs, and missing parts. */
 export const bundleProblems = {
@@ -26,7 +28,7 @@ export const bundleProblems = {
     retry: false,
     en: (p) => ({
       what: 'This is not a bundle',
-      found: whyNone(p, 'en'),
+      found: describeNoBundle(p, 'en'),
       expected: 'a .barque file, its first part (.001), or a directory with oci-layout, index.json, barque.json and blobs/sha256',
       remedies: [
         { cli: 'Choose the right file or directory (on the command line: --bundle)', window: 'Choose the right file or folder' },
@@ -35,7 +37,7 @@ export const bundleProblems = {
     }),
     zh: (p) => ({
       what: '这不是离线包',
-      found: whyNone(p, 'zh'),
+      found: describeNoBundle(p, 'zh'),
       expected: '.barque 文件、其第一个分卷（.001），或内含 oci-layout、index.json、barque.json 和 blobs/sha256 的目录',
       remedies: [{ cli: '选择带入现场的文件或目录（命令行中为 --bundle）', window: '选择带入现场的文件或文件夹' }, copyAgain.zh],
     }),
@@ -43,7 +45,7 @@ export const bundleProblems = {
   'bundle.missing': kind<{ path: string; folder: string; lies: readonly string[]; others: number }>({
     retry: true,
     en: (p) => ({
-      what: 'There is nothing at this path',
+      what: 'This path does not exist',
       found: `no ${p.path}; in ${p.folder} ${p.lies.length === 0 ? 'there is nothing' : `there is ${list(p.lies)}${p.others > 0 ? ` and ${p.others} more` : ''}`}`,
       expected: 'a .barque file, its first part (.001), or a folder',
       remedies: [
@@ -299,7 +301,7 @@ export const bundleProblems = {
       found: p.held.length > 0 ? `the bundle has ${list(p.held)}` : 'the bundle has no manifests',
       expected: p.file,
       remedies: [
-        'For a pod network or an add-on, make the bundle again with it',
+        'For a CNI or an add-on, rebuild the bundle with it',
         `For a manifest of your own, add the file ${p.file} when you make the bundle`,
       ],
     }),
@@ -313,7 +315,7 @@ export const bundleProblems = {
   'bundle.manifest-unfit': kind<{ file: string; lacks: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A manifest in the bundle has another form than expected',
+      what: 'A manifest in the bundle has an unexpected structure',
       found: `${p.file} lacks a valid ${p.lacks}`,
       expected: 'a manifest that can be adapted to this cluster',
       remedies: [

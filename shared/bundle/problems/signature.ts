@@ -27,7 +27,7 @@ export const bundleSignatureProblems = {
       remedies: [
         {
           cli: `Sign it where it was made: barque bundle sign ${p.path} --key FILE.key`,
-          window: 'Make it again with a signing key',
+          window: 'Rebuild it with a signing key',
         },
         {
           cli: 'If you know where it comes from, use it with --allow-unsigned',
@@ -82,7 +82,7 @@ export const bundleSignatureProblems = {
       what: 'A key file cannot be used',
       found: `${p.path}: ${because(p.reason, 'en')}`,
       expected: 'a private Ed25519 key (NAME.key) or a file of public keys (NAME.pub)',
-      remedies: [{ cli: 'Make a pair of keys: barque bundle keygen NAME' }, 'Check the path and what is in the file'],
+      remedies: [{ cli: 'Create a key pair: barque bundle keygen NAME' }, 'Check the path and what is in the file'],
     }),
     zh: (p) => ({
       what: '密钥文件无法使用',

@@ -40,10 +40,10 @@ test.each([
   expect(moreModulesOf({ os: { id, version }, kernel })).toBe(name);
 });
 
-test('only Kylin V10 has another cgroup driver: a change would restart the pods of existing clusters', () => {
+test('only Kylin V10 overrides the cgroup driver, since a change would restart the pods of existing clusters', () => {
   expect(Object.keys(systems).filter((id) => systems[id]?.cgroupDriver)).toEqual(['kylinV10']);
 });
 
-test('only what the lab has is called proven', () => {
+test('marks only the systems that the lab runs as tested', () => {
   expect(Object.keys(systems).filter((id) => systems[id]?.proven)).toEqual(['debian12', 'debian13']);
 });

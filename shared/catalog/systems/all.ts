@@ -8,7 +8,7 @@ import type { System } from './system.ts';
 import { ubuntu } from './ubuntu.ts';
 import { uos } from './uos.ts';
 
-/** What is known of operating systems, by their names in a bundle. A host may have another one. */
+/** The known operating systems, by their names in a bundle. A host may run one that is not listed. */
 export const systems: Readonly<Record<string, System>> = {
   ...debian,
   ...ubuntu,
@@ -26,8 +26,8 @@ export const systems: Readonly<Record<string, System>> = {
 
 /** A system's name in a bundle: debian12, rocky9, openeuler22.03. Rebuilds of Red Hat share packages by major version. */
 export function systemOf({ os }: { readonly os: { readonly id: string; readonly version: string } }): string {
-  const whole = ['ubuntu', 'openeuler'].includes(os.id.toLowerCase());
-  return `${os.id.toLowerCase()}${whole ? os.version : (os.version.split('.')[0] ?? '')}`;
+  const usesFullVersion = ['ubuntu', 'openeuler'].includes(os.id.toLowerCase());
+  return `${os.id.toLowerCase()}${usesFullVersion ? os.version : (os.version.split('.')[0] ?? '')}`;
 }
 
 /** The name of the package with the extra modules for a host's kind of kernel, without the version. */

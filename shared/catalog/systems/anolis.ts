@@ -1,6 +1,6 @@
 import { versions } from './system.ts';
 
-/** Anolis OS: 8 has cgroup v1. Packages come from its ISO image. */
+/** Anolis OS 8 has cgroup v1. Packages come from the ISO image. */
 export const anolis = versions('anolis', [8, 23], (version) => ({
   name: `Anolis OS ${version}`,
   repositories: [],

@@ -3,8 +3,8 @@ import { rpm } from './repository.ts';
 import { versions } from './system.ts';
 
 /**
- * CentOS 7: the kernel 3.10, which Kubernetes 1.32 and later refuse, systemd 219 and cgroup v1. Its packages are in an archive. Whether today's
- * runc runs on that kernel was never seen.
+ * CentOS 7 has kernel 3.10, which Kubernetes 1.32 and later refuse, systemd 219 and cgroup v1. Its packages are in an archive.
+ * Current runc is untested on that kernel.
  */
 export const centos = versions('centos', [7], () => ({
   name: 'CentOS 7',

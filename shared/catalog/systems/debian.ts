@@ -3,19 +3,19 @@ import { versions } from './system.ts';
 
 const suites = { 11: 'bullseye', 12: 'bookworm', 13: 'trixie' } as const;
 
-/** When the support of a release ended. Its packages then move to Debian's archive, and its last Release file expires for good. */
-const ended: Readonly<Record<string, string>> = { bullseye: '2026-08-31' };
+/** When the support of a release ended. Its packages then move to Debian's archive, and its last Release file expires permanently. */
+const supportEndDates: Readonly<Record<string, string>> = { bullseye: '2026-08-31' };
 
 /** The end of support of a suite such as `bullseye-security`, in ms since the epoch; undefined while it gets updates. */
 export function endOfSupport(suite: string): number | undefined {
   const [release = ''] = suite.split('-');
-  return Object.hasOwn(ended, release) ? Date.parse(ended[release] ?? '') : undefined;
+  return Object.hasOwn(supportEndDates, release) ? Date.parse(supportEndDates[release] ?? '') : undefined;
 }
 
-/** 13 no longer boots with cgroup v1, and reads no /etc/sysctl.conf. */
+/** Debian 13 no longer boots with cgroup v1, and does not read /etc/sysctl.conf. */
 export const debian = versions('debian', [12, 13, 11] as const, (version) => {
   const suite = suites[version];
-  const [main, security] = suite in ended ? ['archive', 'archive'] : ['deb', 'security'];
+  const [main, security] = suite in supportEndDates ? ['archive', 'archive'] : ['deb', 'security'];
   return {
     name: `Debian ${version}`,
     ...([12, 13].includes(version) && ({ proven: true } as const)),

@@ -2,18 +2,18 @@ import { rpm } from './repository.ts';
 import { versions, type System } from './system.ts';
 
 /**
- * Red Hat Enterprise Linux and its relatives. 8 has the kernel 4.18 and cgroup v1, which several versions of Kubernetes refuse. 10 has its
- * modules for bridges and iptables in a package of their own.
+ * Red Hat Enterprise Linux and its derivatives. Version 8 has kernel 4.18 and cgroup v1, which several Kubernetes versions
+ * refuse. Version 10 ships the bridge and iptables modules in a separate package.
  */
-export const relative = (name: string, version: number, urlOf?: (part: 'BaseOS' | 'AppStream') => string): System => ({
+export const relative = (name: string, version: number, repositoryUrl?: (part: 'BaseOS' | 'AppStream') => string): System => ({
   name: `${name} ${version}`,
-  repositories: urlOf ? [rpm(urlOf('BaseOS')), rpm(urlOf('AppStream'))] : [],
+  repositories: repositoryUrl ? [rpm(repositoryUrl('BaseOS')), rpm(repositoryUrl('AppStream'))] : [],
   moreModules: 'kernel-modules-extra',
 });
 
 const majors = [8, 9, 10] as const;
 
-/** Its packages need a subscription, so whoever builds a bundle names a repository. */
+/** RHEL's packages need a subscription, so the repository must be given when a bundle is built. */
 export const rhel = versions('rhel', majors, (version) => relative('Red Hat Enterprise Linux', version));
 export const rocky = versions('rocky', majors, (version) =>
   relative('Rocky Linux', version, (part) => `https://download.rockylinux.org/pub/rocky/${version}/${part}/{arch}/os`),
@@ -23,7 +23,7 @@ export const almalinux = versions('almalinux', majors, (version) =>
 );
 
 const oraclePaths = { BaseOS: 'baseos/latest', AppStream: 'appstream' } as const;
-/** It boots Oracle's own kernel (UEK) by default, or Red Hat's. */
+/** Oracle Linux boots Oracle's own kernel (UEK) by default, or Red Hat's. */
 export const oracle = versions('ol', majors, (version) => ({
   ...relative(
     'Oracle Linux',

@@ -7,7 +7,7 @@ import type { Arch } from '../../model/scalars.ts';
 export type RepositorySource =
   | { readonly kind: 'deb'; readonly url: string; readonly suite: string; readonly components: readonly string[] }
   | { readonly kind: 'rpm'; readonly url: string }
-  /** A path on this machine. */
+  /** A path on the operator's machine. */
   | { readonly kind: 'iso'; readonly path: string };
 
 export const deb = (url: string, suite: string, ...components: string[]): RepositorySource => ({
@@ -18,15 +18,15 @@ export const deb = (url: string, suite: string, ...components: string[]): Reposi
 });
 export const rpm = (url: string): RepositorySource => ({ kind: 'rpm', url });
 
-/** A repository's address for an architecture, without a trailing slash. Ubuntu and CentOS 7 keep arm64 in another place. */
+/** A repository's address for an architecture, without a trailing slash. Ubuntu and CentOS 7 publish arm64 at another URL. */
 export function repositoryUrl(url: string, arch: Arch): string {
-  const moved =
+  const archUrl =
     arch === 'arm64'
       ? url
           .replace('//archive.ubuntu.com/ubuntu', '//ports.ubuntu.com/ubuntu-ports')
           .replace('//vault.centos.org/7', '//vault.centos.org/altarch/7')
       : url;
-  return moved.replaceAll('{arch}', { amd64: 'x86_64', arm64: 'aarch64' }[arch]).replace(/\/$/, '');
+  return archUrl.replaceAll('{arch}', { amd64: 'x86_64', arm64: 'aarch64' }[arch]).replace(/\/$/, '');
 }
 
 /** Reads `deb URL SUITE COMPONENT...`, `rpm URL` or the path of an ISO image (`*.iso`); undefined for anything else. */

@@ -1,24 +1,24 @@
 import type { RepositorySource } from './repository.ts';
 
-/** An operating system of hosts: all in which it differs from others, as far as that matters here. */
+/** A host operating system, with the differences that matter to Barque. */
 export interface System {
-  /** Its own name, with the version. */
+  /** The display name, with the version. */
   readonly name: string;
-  /** Whether clusters were deployed here on hosts that have it. */
+  /** Whether the lab has deployed clusters on this system. */
   readonly proven?: true;
   /** Where its packages come from, for bundles with OS packages. */
   readonly repositories: readonly RepositorySource[];
-  /** The package with the kernel modules that a usual installation lacks; the kernel's own version follows its name. */
+  /** The package with the kernel modules that a default installation is missing. The kernel version is appended to its name. */
   readonly moreModules?: string;
-  /** The same for a second kind of kernel, whose version contains `mark`. */
+  /** The extra-modules package for an alternative kernel, whose version contains `mark`. */
   readonly otherKernel?: { readonly mark: string; readonly moreModules: string };
-  /** How containers are put into cgroups, if not by systemd. */
+  /** The cgroup driver, if it is not systemd. */
   readonly cgroupDriver?: 'cgroupfs';
 }
 
-/** The same system in several versions, by their names in a bundle: rocky8, rocky9. */
+/** Defines one system for each version, keyed by its name in a bundle: rocky8, rocky9. */
 export const versions = <V extends string | number>(
   id: string,
   all: readonly V[],
-  of: (version: V) => System,
-): Record<string, System> => Object.fromEntries(all.map((version) => [`${id}${version}`, of(version)]));
+  define: (version: V) => System,
+): Record<string, System> => Object.fromEntries(all.map((version) => [`${id}${version}`, define(version)]));

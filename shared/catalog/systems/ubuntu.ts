@@ -3,7 +3,7 @@ import { versions } from './system.ts';
 
 const suites = { '20.04': 'focal', '22.04': 'jammy', '24.04': 'noble', '26.04': 'resolute' } as const;
 
-/** 20.04 has cgroup v1. Kernels of its cloud and minimal images lack vxlan. */
+/** Ubuntu 20.04 has cgroup v1. The kernels of Ubuntu's cloud and minimal images have no vxlan module. */
 export const ubuntu = versions('ubuntu', ['20.04', '22.04', '24.04', '26.04'] as const, (version) => ({
   name: `Ubuntu ${version}`,
   // the first suite never changes after its release

@@ -7,7 +7,7 @@ import { specOf } from './spec.ts';
 
 const blob = { digest: `sha256:${'0'.repeat(64)}`, size: 1, arch: 'any' } as const;
 
-test('a package offers its charts and manifests, but neither other files nor the manifests of pod networks', () => {
+test('a bundle offers its charts and manifests, but neither other files nor CNI manifests', () => {
   const bundle = bundleOf(fixture());
   const parts = [
     { kind: 'file', name: 'metrics.yaml', text: 'kind: List', ...blob },
@@ -19,9 +19,9 @@ test('a package offers its charts and manifests, but neither other files nor the
 });
 
 test.each([
-  ['without settings have a field', { kind: 'chart', chart: 'harbor' }, ['metrics.yaml', 'harbor']],
-  ['with settings are among the further ones', { kind: 'chart', chart: 'harbor', values: { a: 1 } }, undefined],
-])('applications %s, and the spec stays the same', (_, chart, names) => {
+  ['without settings go into a field', { kind: 'chart', chart: 'harbor' }, ['metrics.yaml', 'harbor']],
+  ['with settings go into the extra YAML', { kind: 'chart', chart: 'harbor', values: { a: 1 } }, undefined],
+])('applications %s, and the spec round-trips', (_, chart, names) => {
   const spec = clusterSpec.parse({ ...fixture(), applications: [{ kind: 'manifest', file: 'metrics.yaml' }, chart] });
   const draft = draftOf(spec);
   expect(draft.applications).toEqual(names);
@@ -29,7 +29,7 @@ test.each([
   expect(specOf(draft)).toMatchObject({ spec: { applications: spec.applications } });
 });
 
-test("an add-on is offered as such, but not a file of the operator's with the same name", () => {
+test("offers an upstream manifest as an add-on, but not the operator's file of the same name", () => {
   const bundle = bundleOf(fixture());
   const parts = [
     { kind: 'file', name: 'metallb-native.yaml', text: 'kind: List', source: 'https://example.org/metallb-native.yaml', ...blob },
@@ -39,16 +39,16 @@ test("an add-on is offered as such, but not a file of the operator's with the sa
   expect([addOnsIn(both), applicationsIn(both)]).toEqual([['metallb'], ['local-path-storage.yaml']]);
 });
 
-test('add-ons have fields, and a range may be typed with spaces and any dash', () => {
+test('reads add-on fields, and accepts a range with spaces and any dash', () => {
   const typed = { volumes: '/data/v/', addressPool: '10.9.0.200 ～ 10.9.0.220，10.9.0.224/28' };
   const draft = draftOf(clusterSpec.parse({ ...fixture(), ...applicationsOf(typed) }));
   expect(draft).toMatchObject({ volumes: '/data/v', addressPool: '10.9.0.200-10.9.0.220, 10.9.0.224/28' });
   expect(draft.more).not.toContain('applications');
 });
 
-test('a wrong pool is reported at its field', () => {
-  const made = specOf({ ...draftOf(clusterSpec.parse(fixture())), addressPool: '10.244.0.0/24' });
-  expect(made).toMatchObject({ problems: [{ problem: { code: 'spec.pool-taken' }, places: [{ field: 'addressPool' }] }] });
+test('reports an invalid address pool at its field', () => {
+  const result = specOf({ ...draftOf(clusterSpec.parse(fixture())), addressPool: '10.244.0.0/24' });
+  expect(result).toMatchObject({ problems: [{ problem: { code: 'spec.pool-taken' }, places: [{ field: 'addressPool' }] }] });
 });
 
 test('NFS is the default storage class if there is no other, and add-ons without settings are a list', () => {

@@ -10,32 +10,36 @@ import { entries, plainPath } from './lists.ts';
 
 type Fields = Pick<Draft, 'applications' | 'volumes' | 'nfsExport' | 'addressPool' | 'addOns'>;
 
-/** Pod networks are chosen by a field of their own. */
-const ofNetworks = new Set(networkChoices.map(({ published }) => published?.url.split('/').at(-1)));
+/** CNI manifests are not applications: the CNI has its own field. */
+const cniManifestNames = new Set(networkChoices.map(({ published }) => published?.url.split('/').at(-1)));
 
-/** Whether a part is this manifest, in whichever version. A file of the operator's may have the same name, but has no source. */
+/**
+ * Whether a part is this upstream manifest, in any version. The operator's own file may have the same name, but has no source.
+ */
 const isPublished = (part: BundlePart, { url }: PublishedFile) =>
   part.kind === 'file' && part.source !== undefined && url.endsWith(`/${part.name}`);
-const isOfAddOn = (part: BundlePart) => addOnChoices.some(({ manifests }) => manifests.some((one) => isPublished(part, one)));
+const isAddOnManifest = (part: BundlePart) =>
+  addOnChoices.some(({ manifests }) => manifests.some((one) => isPublished(part, one)));
 
-/** The add-ons that a package has. An image without a licence came with a manifest of the operator's. */
+/** Lists the add-ons in a bundle. An image without a licence does not count: it came with one of the operator's manifests. */
 export const addOnsIn = (bundle: BundleManifest): readonly string[] =>
   addOnChoices
     .filter(({ manifests }) => manifests.every((one) => bundle.parts.some((part) => isPublished(part, one))))
     .filter(({ images }) => images.every(({ repository }) => findImage(bundle, repository)?.licence !== undefined))
     .map(({ id }) => id);
 
-/** The add-ons that have no field: they are there or not. */
+/** The add-ons without settings, which are only enabled or disabled. */
 export const plainAddOns = addOnChoices.filter(({ id }) => !['local-path', 'nfs', 'metallb'].includes(id));
 
-/** The names of the other manifests and of the charts in a package that a cluster can get. */
+/** Lists the charts in a bundle, and its manifests other than those of CNIs and add-ons. */
 export const applicationsIn = ({ parts }: BundleManifest): readonly string[] =>
   parts.flatMap((part) => {
-    const isManifest = part.kind === 'file' && part.text !== undefined && !ofNetworks.has(part.name) && !isOfAddOn(part);
+    const isManifest =
+      part.kind === 'file' && part.text !== undefined && !cniManifestNames.has(part.name) && !isAddOnManifest(part);
     return isManifest || part.kind === 'chart' ? [part.name] : [];
   });
 
-/** The applications of a draft in the form of the spec. The add-ons come first, because the others may need them. */
+/** Converts a draft's applications to the spec's format. Add-ons come first, because the others may depend on them. */
 export function applicationsOf({ volumes, nfsExport, addressPool, addOns = [], applications: names = [] }: Fields): {
   applications?: JsonObject[];
 } {
@@ -63,7 +67,7 @@ export function applicationsOf({ volumes, nfsExport, addressPool, addOns = [], a
   return applications.length === 0 ? {} : { applications };
 }
 
-/** The fields for a spec's applications; none if they have other settings, or another order. */
+/** Converts a spec's applications to draft fields; empty if the fields cannot express their settings or their order. */
 export function applicationFields(applications: ClusterSpec['applications']): Fields {
   const names = applications.flatMap((one) => ('file' in one ? one.file : 'chart' in one ? one.chart : []));
   const volumes = applications.find((one) => one.kind === 'local-path')?.path;
@@ -77,6 +81,6 @@ export function applicationFields(applications: ClusterSpec['applications']): Fi
     ...(volumes !== undefined && { volumes }),
     ...(addresses && { addressPool: addresses.join(', ') }),
   };
-  const again = (applicationsOf(fields).applications ?? []).map((one) => applicationSchema.parse(one));
-  return JSON.stringify(again) === JSON.stringify(applications) ? fields : {};
+  const roundTripped = (applicationsOf(fields).applications ?? []).map((one) => applicationSchema.parse(one));
+  return JSON.stringify(roundTripped) === JSON.stringify(applications) ? fields : {};
 }

@@ -14,37 +14,37 @@ import type { Merged } from './place.ts';
 import { authOf, becomeOf, parentSecrets, registrySecrets, scopes } from './secret-names.ts';
 import { endpointHostsKey } from '../endpoint-hosts.ts';
 
-/** A draft in the form of a spec, valid or not. */
+/** A draft converted to a spec document, valid or not. */
 export interface DraftDocument {
   readonly document: JsonObject;
   readonly merged: Merged;
-  /** Input that does not fit into that form. Paths are those of the spec; `''` is the draft's field `more`. */
+  /** Input that could not be converted. Paths are those of the spec; `''` is the draft's extra YAML (`more`). */
   readonly problems: readonly Problem[];
 }
 
 /** Converts a draft into a document with only the settings that differ from the spec's defaults. */
 export function documentOf(draft: Draft): DraftDocument {
-  const bastion = draft.bastion && bastionOf(draft.bastion);
-  const rows = draft.nodes.map(rowOf);
+  const bastion = draft.bastion && buildBastion(draft.bastion);
+  const rows = draft.nodes.map(convertRowCached);
   const more = readMore(draft.more, '');
   const { merge: settings, ...rest } = isObject(more.value) ? more.value : {};
-  const edited: JsonObject = {
+  const fromEditors: JsonObject = {
     apiVersion: 'barque/v1',
     kind: 'Cluster',
     ...text('name', draft.name),
     ...nested('kubernetes', text('version', draft.kubernetes)),
-    endpoint: endpointOf(draft.endpoint),
-    ...endpointHostsOf(draft.endpoint),
-    ...nested('network', pluginOf(draft)),
-    access: { ...accessOf(draft.access, scopes.common), ...(bastion && { bastion }) },
-    nodes: rows.map((row) => nodeOf(row, bastion)),
-    ...timeOf(draft.time),
-    ...nested('registry', registryOf(draft)),
-    ...nested('certificates', parentOf(draft)),
-    ...nested('backup', backupOf(draft.backup)),
+    endpoint: buildEndpoint(draft.endpoint),
+    ...buildEndpointHosts(draft.endpoint),
+    ...nested('network', buildCni(draft)),
+    access: { ...buildAccess(draft.access, scopes.common), ...(bastion && { bastion }) },
+    nodes: rows.map((row) => buildNode(row, bastion)),
+    ...buildTime(draft.time),
+    ...nested('registry', buildRegistry(draft)),
+    ...nested('certificates', buildParentCa(draft)),
+    ...nested('backup', buildBackup(draft.backup)),
     ...applicationsOf(draft),
   };
-  const typed = inSchemaOrder(merge(formSettings(draft), edited));
+  const typed = inSchemaOrder(merge(formSettings(draft), fromEditors));
   return {
     // `merge` is merged into documents later, where null has a meaning
     document: { ...merge(typed, rest), ...(settings === undefined ? {} : { merge: settings }) },
@@ -63,7 +63,7 @@ const specKeys = Object.keys(clusterSpec.shape);
 const inSchemaOrder = (document: JsonObject): JsonObject =>
   Object.fromEntries(Object.entries(document).sort(([a], [b]) => specKeys.indexOf(a) - specKeys.indexOf(b)));
 
-const backupOf = (backup: Draft['backup']): JsonObject =>
+const buildBackup = (backup: Draft['backup']): JsonObject =>
   backup === undefined || plain(backup.interval) === ''
     ? {}
     : { ...text('interval', backup.interval), ...number('retention', backup.retention) };
@@ -76,22 +76,22 @@ interface Row {
 }
 
 /** A node's own login replaces the common one completely, except for the bastion. */
-function nodeOf({ typed, more }: Row, bastion: JsonObject | undefined): JsonObject {
+function buildNode({ typed, more }: Row, bastion: JsonObject | undefined): JsonObject {
   const access = typed['access'];
-  const whole = bastion && isObject(access) ? { ...typed, access: { bastion, ...access } } : typed;
-  return isObject(more) ? merge(whole, more) : whole;
+  const withBastion = bastion && isObject(access) ? { ...typed, access: { bastion, ...access } } : typed;
+  return isObject(more) ? merge(withBastion, more) : withBastion;
 }
 
-const known = new WeakMap<NodeDraft, Row>();
+const rowCache = new WeakMap<NodeDraft, Row>();
 
 /** Cached by row: rows are replaced when they change, so a keystroke in a table of hundreds converts only one. */
-function rowOf(node: NodeDraft): Row {
-  const row = known.get(node) ?? readRow(node);
-  known.set(node, row);
+function convertRowCached(node: NodeDraft): Row {
+  const row = rowCache.get(node) ?? convertRow(node);
+  rowCache.set(node, row);
   return row;
 }
 
-function readRow(node: NodeDraft): Row {
+function convertRow(node: NodeDraft): Row {
   const labels = readLabels(node.labels);
   const taints = readTaints(node.taints);
   const more = readMore(node.more ?? '', 'more');
@@ -105,7 +105,7 @@ function readRow(node: NodeDraft): Row {
     roles: node.roles === 'both' ? ['master', 'worker'] : [node.roles],
     ...nested('labels', labels.value),
     ...(taints.value.length > 0 ? { taints: taints.value } : {}),
-    ...(node.access && { access: accessOf(node.access, scopes.node(node.key)) }),
+    ...(node.access && { access: buildAccess(node.access, scopes.node(node.key)) }),
     ...nested('storage', text('root', plainPath(node.storageRoot))),
   };
   return {
@@ -124,63 +124,63 @@ const number = (key: string, typed: string): JsonObject => (plain(typed) === '' 
 const list = (key: string, typed: string): JsonObject => (entries(typed).length === 0 ? {} : { [key]: entries(typed) });
 const nested = (key: string, inside: JsonObject): JsonObject => (Object.keys(inside).length === 0 ? {} : { [key]: inside });
 
-/** A user name is used as it was typed, in any script. */
-const userOf = (typed: string): JsonObject => (typed.trim() === '' ? {} : { user: typed.trim() });
+/** A user name is not normalised, because it may be in any script. */
+const userField = (typed: string): JsonObject => (typed.trim() === '' ? {} : { user: typed.trim() });
 
-function accessOf(access: AccessDraft, scope: string): JsonObject {
+function buildAccess(access: AccessDraft, scope: string): JsonObject {
   const become = becomeOf(access, scope);
-  return { ...userOf(access.user), auth: authOf(access, scope), ...(become && { become }) };
+  return { ...userField(access.user), auth: authOf(access, scope), ...(become && { become }) };
 }
 
-const hopOf = (hop: HopDraft, scope: string): JsonObject => ({
+const buildHop = (hop: HopDraft, scope: string): JsonObject => ({
   ...text('address', hop.address),
   ...number('port', hop.port),
-  ...userOf(hop.user),
+  ...userField(hop.user),
   auth: authOf(hop, scope),
 });
 
-const bastionOf = (bastion: BastionDraft): JsonObject => ({
-  ...hopOf(bastion, scopes.bastion),
+const buildBastion = (bastion: BastionDraft): JsonObject => ({
+  ...buildHop(bastion, scopes.bastion),
   ...text('login', bastion.login ?? ''),
-  ...(bastion.via && { via: hopOf(bastion.via, scopes.via) }),
+  ...(bastion.via && { via: buildHop(bastion.via, scopes.via) }),
 });
 
-/** The endpoint's address as it was typed, or the usual one of its kind; empty if there is neither. */
+/** The endpoint's address as typed, or the default of its kind; empty if there is neither. */
 export const endpointAddress = ({ endpoint }: Pick<Draft, 'endpoint'>): string =>
   plain(endpoint.address) || usualAddress(endpoint.kind);
 
-/** The address that an endpoint has if none is typed; empty if it has to be. */
+/** The default address of a kind of endpoint; empty if an address is required. */
 export const usualAddress = (kind: Draft['endpoint']['kind']): string =>
   fieldsOf(choiceOf(endpointChoices, kind)).find(({ key }) => key === 'address')?.usual ?? '';
 
-const endpointOf = (endpoint: Draft['endpoint']): JsonObject =>
+const buildEndpoint = (endpoint: Draft['endpoint']): JsonObject =>
   settingsTyped(choiceOf(endpointChoices, endpoint.kind), endpoint, { text, number });
 
 /** The addresses that were typed for the endpoint's own hosts; none while an endpoint without hosts is chosen. */
 export const typedEndpointHosts = (endpoint: Draft['endpoint']): string[] =>
   declaredHostsOf(endpoint.kind) ? entries(endpoint[endpointHostsKey] ?? '') : [];
 
-function endpointHostsOf(endpoint: Draft['endpoint']): JsonObject {
+function buildEndpointHosts(endpoint: Draft['endpoint']): JsonObject {
   const addresses = typedEndpointHosts(endpoint);
   return addresses.length === 0 ? {} : { [endpointHostsKey]: addresses.map((address) => ({ address })) };
 }
 
-function pluginOf({ network, podNetwork }: Draft): JsonObject {
+function buildCni({ network, podNetwork }: Draft): JsonObject {
   const chosen = choiceOf(networkChoices, podNetwork);
   const plugin = settingsTyped(chosen, network, { text, number });
-  const isUsual = chosen === networkChoices[0] && Object.keys(plugin).length === 1;
-  return isUsual ? {} : { plugin };
+  const isDefault = chosen === networkChoices[0] && Object.keys(plugin).length === 1;
+  return isDefault ? {} : { plugin };
 }
 
-function parentOf(draft: Draft): JsonObject {
+function buildParentCa(draft: Draft): JsonObject {
   const [key, passphrase] = parentSecrets(draft);
   if (draft.parent === undefined || key === undefined) return {};
   const certificate = draft.parent.certificate.trim();
-  const named = { secret: key.name, ...(passphrase && { passphrase: passphrase.name }) };
-  return { parent: { ...(certificate === '' ? {} : { certificate: `${certificate}\n` }), ...named } };
+  const secretRefs = { secret: key.name, ...(passphrase && { passphrase: passphrase.name }) };
+  return { parent: { ...(certificate === '' ? {} : { certificate: `${certificate}\n` }), ...secretRefs } };
 }
 
-function registryOf({ registry }: Draft): JsonObject {
+function buildRegistry({ registry }: Draft): JsonObject {
   if (registry === undefined || registry.kind === 'none') return {};
   const { kind } = registry;
   const chosen = choiceOf(registryChoices, kind);
@@ -195,23 +195,23 @@ function registryOf({ registry }: Draft): JsonObject {
     ...text('project', registry.project),
     ...(registry.trust === 'ca' ? { ca: ca === '' ? '' : `${ca}\n` } : {}),
     ...(plainHttp ? { plainHttp } : {}),
-    ...(password ? { login: { ...userOf(registry.user), secret: password.name } } : {}),
+    ...(password ? { login: { ...userField(registry.user), secret: password.name } } : {}),
     ...text('tokenHost', registry.tokenHost ?? ''),
   };
 }
 
-function timeOf({ source, servers }: Draft['time']): JsonObject {
+function buildTime({ source, servers }: Draft['time']): JsonObject {
   if (source === 'host') return {};
   return { time: { source, ...(source === 'servers' ? list('servers', servers) : {}) } };
 }
 
-/** The settings to merge over the fields; `undefined` if there are none or they are invalid. */
+/** Parses the extra YAML that is merged over the fields; `value` is undefined if it is empty or invalid. */
 export function readMore(yaml: string, path: string): { value: Json | undefined; problems: Problem[] } {
   if (yaml.trim() === '') return { value: undefined, problems: [] };
   try {
-    const read = json.safeParse(load(repairedYaml(yaml), { maxAliases: 0, maxDepth: 50 }) ?? {});
-    if (read.success && isObject(read.data)) return { value: read.data, problems: [] };
-    const found = JSON.stringify(read.success ? read.data : '?').slice(0, 80);
+    const parsed = json.safeParse(load(repairedYaml(yaml), { maxAliases: 0, maxDepth: 50 }) ?? {});
+    if (parsed.success && isObject(parsed.data)) return { value: parsed.data, problems: [] };
+    const found = JSON.stringify(parsed.success ? parsed.data : '?').slice(0, 80);
     return { value: undefined, problems: [problem('spec.value', { path, found, format: 'map' })] };
   } catch (error) {
     if (!(error instanceof YAMLException)) throw error;

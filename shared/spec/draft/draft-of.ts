@@ -28,49 +28,56 @@ import {
 import { withFormValues } from './form-values.ts';
 import { endpointHostsKey, listedEndpointHosts } from '../endpoint-hosts.ts';
 
-/** The draft of an existing spec: `specOf` turns it into the same spec again. Settings without a field go into `more`. */
+/**
+ * Converts a spec to a draft, which `specOf` converts back to the same spec. Settings without a field go into the extra YAML
+ * (`more`).
+ */
 export function draftOf(spec: ClusterSpec): Draft {
-  const plain = withFormValues(editedFields(spec), spec);
-  const typed = clusterSpec.parse(documentOf(plain).document);
+  const fieldsOnly = withFormValues(editedFields(spec), spec);
+  const fromFields = clusterSpec.parse(documentOf(fieldsOnly).document);
   const { nodes, merge } = spec;
-  const settings = Object.values({ ...merge, ...merge.kubeadm, kubeadm: {} }).some((map) => Object.keys(map).length > 0);
+  const hasMergeSettings = Object.values({ ...merge, ...merge.kubeadm, kubeadm: {} }).some((map) => Object.keys(map).length > 0);
   return {
-    ...plain,
-    nodes: plain.nodes.map((row, i) => {
-      const more = difference(asJson(typed.nodes[i]), asJson(nodes[i]));
-      return more === undefined ? row : { ...row, more: yaml(more) };
+    ...fieldsOnly,
+    nodes: fieldsOnly.nodes.map((row, i) => {
+      const more = mergePatch(asJson(fromFields.nodes[i]), asJson(nodes[i]));
+      return more === undefined ? row : { ...row, more: formatYaml(more) };
     }),
-    more: yaml({ ...difference(frame(typed), frame(spec)), ...(settings ? { merge: asJson(merge) } : {}) }),
+    more: formatYaml({
+      ...mergePatch(clusterSettings(fromFields), clusterSettings(spec)),
+      ...(hasMergeSettings ? { merge: asJson(merge) } : {}),
+    }),
   };
 }
 
-const yaml = (map: JsonObject): string => (Object.keys(map).length === 0 ? '' : dump(map, { lineWidth: -1, noRefs: true }));
+const formatYaml = (map: JsonObject): string => (Object.keys(map).length === 0 ? '' : dump(map, { lineWidth: -1, noRefs: true }));
 
-/** Without undefined values, as it will be written. */
+/** Converts a value to JSON data, which drops undefined properties. */
 export function asJson(value: object | undefined): JsonObject {
-  const written = json.parse(JSON.parse(JSON.stringify(value ?? {})));
-  return isObject(written) ? written : {};
+  const parsed = json.parse(JSON.parse(JSON.stringify(value ?? {})));
+  return isObject(parsed) ? parsed : {};
 }
 
-/** The spec without its nodes and site settings, which are compared separately. */
-const frame = (spec: ClusterSpec): JsonObject => asJson({ ...spec, nodes: undefined, merge: undefined });
+/** The spec without `nodes` and `merge`, which are compared separately. */
+const clusterSettings = (spec: ClusterSpec): JsonObject => asJson({ ...spec, nodes: undefined, merge: undefined });
 
-/** The map that turns `from` into `to` when it is merged; undefined if they are equal. */
-function difference(from: JsonObject, to: JsonObject): JsonObject | undefined {
+/** Computes the merge patch that turns `from` into `to`; undefined if they are equal. */
+function mergePatch(from: JsonObject, to: JsonObject): JsonObject | undefined {
   const keys = [...new Set([...Object.keys(from), ...Object.keys(to)])];
   const patches = keys.flatMap((key): [string, Json][] => {
     const [before, after] = [from[key], to[key]];
     if (after === undefined) return [[key, null]];
     if (isObject(before) && isObject(after)) {
-      const inside = difference(before, after);
-      return inside === undefined ? [] : [[key, inside]];
+      const nestedPatch = mergePatch(before, after);
+      return nestedPatch === undefined ? [] : [[key, nestedPatch]];
     }
     return JSON.stringify(before) === JSON.stringify(after) ? [] : [[key, after]];
   });
   return patches.length === 0 ? undefined : Object.fromEntries(patches);
 }
 
-const unless = (usual: string | number, value: string | number): string => (value === usual ? '' : String(value));
+const blankIfDefault = (defaultValue: string | number, value: string | number): string =>
+  value === defaultValue ? '' : String(value);
 
 /** The fields that have editors of their own. */
 function editedFields(spec: ClusterSpec): Draft {
@@ -93,7 +100,7 @@ function editedFields(spec: ClusterSpec): Draft {
     ...(network.plugin.kind === networkIds[0] ? {} : { podNetwork: network.plugin.kind }),
     time: { source: time.source, servers: time.source === 'servers' ? time.servers.join(', ') : '' },
     ...parentDraft(spec.certificates.parent),
-    ...(spec.backup && { backup: { interval: spec.backup.interval, retention: unless(14, spec.backup.retention) } }),
+    ...(spec.backup && { backup: { interval: spec.backup.interval, retention: blankIfDefault(14, spec.backup.retention) } }),
     ...(spec.registry ? { registry: registryDraft(spec.registry) } : {}),
     ...applicationFields(spec.applications),
   };
@@ -111,7 +118,7 @@ function registryDraft(registry: RegistrySettings): RegistryDraft {
     ...noRegistry,
     kind,
     address,
-    port: unless(usualRegistryPort({ trust }), port),
+    port: blankIfDefault(usualRegistryPort({ trust }), port),
     project,
     trust,
     ca: ca ?? '',
@@ -133,7 +140,7 @@ function nodeDraft(node: NodeSpec, key: string): NodeDraft {
     ...emptyNode(key),
     name: node.name,
     address: node.address,
-    port: unless(22, node.port),
+    port: blankIfDefault(22, node.port),
     roles: both ? 'both' : (node.roles[0] ?? 'worker'),
     nodeAddress: node.nodeAddress ?? '',
     interface: node.interface ?? '',
@@ -153,14 +160,18 @@ function accessDraft({ user, auth, become }: Access): AccessDraft {
   const secret = become.kind === 'none' ? undefined : become.secret;
   const login = loginSecret(auth);
   const passphrase = auth.kind === 'key' ? auth.passphrase : undefined;
-  const same =
+  const usesLoginPassword =
     become.kind === 'none' || (secret === login && auth.kind !== 'key') || (secret === undefined && become.kind === 'sudo');
   return {
     user,
     ...loginDraft(auth),
     become: become.kind,
-    becomeSamePassword: same,
-    secrets: { ...(login && { login }), ...(passphrase && { passphrase }), ...(same || !secret ? {} : { become: secret }) },
+    becomeSamePassword: usesLoginPassword,
+    secrets: {
+      ...(login && { login }),
+      ...(passphrase && { passphrase }),
+      ...(usesLoginPassword || !secret ? {} : { become: secret }),
+    },
   };
 }
 
@@ -175,7 +186,7 @@ const hopDraft = ({ address, port, user, auth }: Bastion): HopDraft => {
   const passphrase = auth.kind === 'key' ? auth.passphrase : undefined;
   return {
     address,
-    port: unless(22, port),
+    port: blankIfDefault(22, port),
     user,
     ...loginDraft(auth),
     secrets: { ...(login && { login }), ...(passphrase && { passphrase }) },

@@ -78,10 +78,10 @@ const node: fc.Arbitrary<NodeDraft> = fc.record(
   },
 );
 
-const mostly = <T>(usual: T, other: fc.Arbitrary<T>): fc.Arbitrary<T> =>
-  fc.oneof({ arbitrary: fc.constant(usual), weight: 3 }, other);
+const mostly = <T>(typical: T, other: fc.Arbitrary<T>): fc.Arbitrary<T> =>
+  fc.oneof({ arbitrary: fc.constant(typical), weight: 3 }, other);
 
-/** Drafts as people leave them: many fields empty or valid, the others arbitrary. */
+/** Realistic drafts: most fields are empty or valid, the others arbitrary. */
 export const anyDraft: fc.Arbitrary<Draft> = fc.record(
   {
     schema: fc.constant('barque-draft/v1'),

@@ -24,7 +24,7 @@ export const accessDraft = z.strictObject({
   /** Whether the key has a passphrase. */
   passphrase: z.boolean().optional(),
   become: z.enum(['none', 'sudo', 'su']),
-  /** Whether sudo or su uses the login's own password. If the login has none, sudo is expected to ask for none. */
+  /** Whether sudo or su uses the login password. If the login has none, sudo is assumed to be passwordless. */
   becomeSamePassword: z.boolean(),
   secrets: namedSecrets.optional(),
 });
@@ -71,25 +71,25 @@ export const nodeDraft = z.strictObject({
 });
 export type NodeDraft = z.infer<typeof nodeDraft>;
 
-/** Where the nodes pull images that are not in the package. Input for one kind is kept while another is selected. */
+/** Where the nodes pull images that are not in the bundle. Input for one kind is kept while another is selected. */
 export const registryDraft = z
   .strictObject({
     kind: z.enum(['none', ...registryIds]),
-    /** Of the registry on the masters. Settings of other components are named in the same way (`apart`). */
+    /** The port of the registry on the masters. Settings of other registry kinds are prefixed in the same way (`apart`). */
     clusterPort: typed,
-    /** This and the following are of the customer's registry. */
+    /** This field and the following ones are for an external registry. */
     address: typed,
     port: typed,
     project: typed,
-    /** Who signed its certificate: an authority that every host trusts, or the one in `ca`; `none` if it has no certificate. */
+    /** Who signed its certificate: a CA that every host trusts, or the one in `ca`; `none` for plain HTTP. */
     trust: z.enum(['hosts', 'ca', 'none']),
     /** PEM. */
     ca: z.string().max(65_536),
-    /** The host of its token service, if that is another one. */
+    /** The host of its token service, if that is a separate host. */
     tokenHost: typed.optional(),
     /** The robot account; empty if the registry needs no login. Its password is in the vault. */
     user: typed,
-    /** The name of the password in the vault, if it is not the usual one. */
+    /** The name of the password in the vault, if it is not the default. */
     secret: secretName.optional(),
   })
   .catchall(typed.optional());
@@ -102,13 +102,13 @@ export const acceptance = z.strictObject({
   host: z.string().max(253).optional(),
   by: z.string().min(1).max(200),
   reason: z.string().min(1).max(2000),
-  /** Who agreed for the customer, the ticket in which it is followed up, and the day by which it is to be resolved. */
+  /** The customer's approver, the follow-up ticket, and the date by which the finding is to be resolved. */
   customer: z.string().max(200).optional(),
   ticket: z.string().max(200).optional(),
   deadline: z.iso.date().optional(),
   /**
-   * The manifest digest of the bundle that it was given for. Without a digest, as earlier versions wrote it, it is not valid for
-   * any bundle.
+   * The manifest digest of the bundle that the acceptance applies to. One without a digest, as earlier releases wrote it, applies
+   * to no bundle.
    */
   manifest: digest.optional(),
 });
@@ -120,7 +120,7 @@ const namedFields = {
   name: typed,
   /** Set if the nodes are only to be probed, without a cluster. */
   purpose: z.literal('survey').optional(),
-  /** The bundle's path on this machine. */
+  /** The bundle's path on the operator's machine. */
   bundle: typed,
   kubernetes: typed,
   etcd: z.enum(['external', 'stacked']),
@@ -130,7 +130,7 @@ const namedFields = {
   /** Includes the settings of every kind of endpoint (shared/components). */
   endpoint: z.object({ kind: z.enum(endpointIds), address: typed, port: typed }).catchall(typed),
   network: z.strictObject({ podSubnet: typed, serviceSubnet: typed, nodePorts: typed, dnsDomain: typed }).catchall(typed),
-  /** The pod network, if it is not the default; its settings are among those of the network. */
+  /** The CNI, if it is not the default; its settings are in `network`. */
   podNetwork: z.enum(networkIds).optional(),
   storage: z.strictObject({ root: typed, etcd: typed, containerd: typed, kubelet: typed, logs: typed }),
   time: z.strictObject({ source: z.enum(['host', 'servers', 'first-master']), servers: typed }),
@@ -148,16 +148,19 @@ const namedFields = {
       secrets: z.strictObject({ key: secretName.optional(), passphrase: secretName.optional() }).optional(),
     })
     .optional(),
-  /** Backups that the masters make by themselves; none if the interval is empty. */
+  /** Scheduled backups on the masters; disabled if the interval is empty. */
   backup: z.strictObject({ interval: typed, retention: typed }).optional(),
   registry: registryDraft.optional(),
-  /** The names of manifests and charts in the package that the cluster gets. Those with settings are in `more`. */
+  /** The bundle's manifests and charts to install, by name. Those with settings are in `more`. */
   applications: z.array(typed).max(200).optional(),
-  /** The one setting of an add-on: the directory for volumes, that on an NFS server, addresses for services; absent without the add-on. */
+  /**
+   * `volumes`, `nfsExport` and `addressPool` are the only settings of local-path, NFS and MetalLB; absent if that add-on is
+   * disabled.
+   */
   volumes: typed.optional(),
   nfsExport: typed.optional(),
   addressPool: typed.optional(),
-  /** The other add-ons that the cluster gets. */
+  /** The other enabled add-ons. */
   addOns: z.array(typed).max(20).optional(),
   /**
    * YAML that is merged over the spec last, for settings without a field: maps are merged, lists and values replaced, null
@@ -178,7 +181,7 @@ const settingFields = Object.fromEntries(
 );
 
 /**
- * Everything that was typed into the wizard, valid or not. It is saved as it is, so that no input is lost. `specOf` (spec.ts)
+ * Everything that was typed into the wizard, valid or not. It is saved as it is, so that no input is lost. `specOf`
  * turns it into a spec or reports errors by field. It never contains secrets.
  */
 export const draft = z.strictObject({ ...namedFields, ...settingFields });
@@ -196,7 +199,7 @@ export const noRegistry: RegistryDraft = {
   user: '',
 };
 
-/** The default port of the customer's registry. */
+/** The default port of an external registry. */
 export const usualRegistryPort = ({ trust }: Pick<RegistryDraft, 'trust'>): number => (trust === 'none' ? 80 : 443);
 
 /** An empty row. */

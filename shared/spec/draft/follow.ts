@@ -4,42 +4,47 @@ import type { ClusterSpec } from '../cluster-spec.ts';
 import { asJson, draftOf } from './draft-of.ts';
 import { type Draft, draft as draftSchema, type NodeDraft } from './draft.ts';
 
-/** A draft with the changes from one spec to another. What was typed into the other fields stays. */
-export function following(typed: Draft, before: ClusterSpec, after: ClusterSpec): Draft {
+/** Applies the changes between two specs to a draft. Input in all other fields is preserved. */
+export function following(edited: Draft, before: ClusterSpec, after: ClusterSpec): Draft {
   const [from, to] = [draftOf(before), draftOf(after)];
-  const rowIn = (nodes: readonly NodeDraft[], { name }: NodeDraft) => nodes.find((row) => row.name === name);
-  const rows = typed.nodes.flatMap((row) => {
-    const [was, is] = [rowIn(from.nodes, row), rowIn(to.nodes, row)];
-    if (is === undefined) return was === undefined ? [asJson(row)] : [];
-    return [changed(asJson(row), asJson(was && { ...was, key: row.key }), asJson({ ...is, key: row.key }))];
+  const findRow = (nodes: readonly NodeDraft[], { name }: NodeDraft) => nodes.find((row) => row.name === name);
+  const rows = edited.nodes.flatMap((row) => {
+    const [oldValue, newValue] = [findRow(from.nodes, row), findRow(to.nodes, row)];
+    if (newValue === undefined) return oldValue === undefined ? [asJson(row)] : [];
+    return [mergeThreeWay(asJson(row), asJson(oldValue && { ...oldValue, key: row.key }), asJson({ ...newValue, key: row.key }))];
   });
-  const keys = new Set(typed.nodes.map(({ key }) => key));
+  const keys = new Set(edited.nodes.map(({ key }) => key));
   const added = to.nodes
-    .filter((row) => rowIn(from.nodes, row) === undefined && rowIn(typed.nodes, row) === undefined)
+    .filter((row) => findRow(from.nodes, row) === undefined && findRow(edited.nodes, row) === undefined)
     .map((row) => ({ ...row, key: freeKey(keys) }));
-  const frame = (of: Draft) => asJson({ ...of, nodes: [] });
-  return draftSchema.parse({ ...changed(frame(typed), frame(from), frame(to)), nodes: [...rows, ...added] });
+  const withoutNodes = (draft: Draft) => asJson({ ...draft, nodes: [] });
+  return draftSchema.parse({
+    ...mergeThreeWay(withoutNodes(edited), withoutNodes(from), withoutNodes(to)),
+    nodes: [...rows, ...added],
+  });
 }
 
-/** `typed` with the values of `to` wherever they differ from those of `from`. */
-function changed(typed: JsonObject, from: JsonObject, to: JsonObject): JsonObject {
-  const valueOf = (key: string): Json | undefined => {
-    const [own, was, is] = [typed[key], from[key], to[key]];
-    if (JSON.stringify(was) === JSON.stringify(is)) return own;
-    return isObject(own) && isObject(was) && isObject(is) ? changed(own, was, is) : is;
+/** A three-way merge: `edited` with the values of `to` wherever they differ from those of `from`. */
+function mergeThreeWay(edited: JsonObject, from: JsonObject, to: JsonObject): JsonObject {
+  const mergeKey = (key: string): Json | undefined => {
+    const [editedValue, oldValue, newValue] = [edited[key], from[key], to[key]];
+    if (JSON.stringify(oldValue) === JSON.stringify(newValue)) return editedValue;
+    return isObject(editedValue) && isObject(oldValue) && isObject(newValue)
+      ? mergeThreeWay(editedValue, oldValue, newValue)
+      : newValue;
   };
   return Object.fromEntries(
-    Object.keys({ ...typed, ...to }).flatMap((key) => {
-      const value = valueOf(key);
+    Object.keys({ ...edited, ...to }).flatMap((key) => {
+      const value = mergeKey(key);
       return value === undefined ? [] : [[key, value] as const];
     }),
   );
 }
 
-/** Takes a key that no row has. */
-export function freeKey(taken: Set<string>): string {
-  let n = taken.size + 1;
-  while (taken.has(`n${n}`)) n++;
-  taken.add(`n${n}`);
+/** Allocates an unused row key, and adds it to the set. */
+export function freeKey(usedKeys: Set<string>): string {
+  let n = usedKeys.size + 1;
+  while (usedKeys.has(`n${n}`)) n++;
+  usedKeys.add(`n${n}`);
   return `n${n}`;
 }

@@ -10,15 +10,15 @@ import { isChecked, textOf, withChecked, withValue } from './form-values.ts';
 import { placeOf } from './place.ts';
 import { specOf } from './spec.ts';
 
-const small: Draft = {
+const minimalDraft: Draft = {
   ...emptyDraft('prod'),
   kubernetes: '1.34.4',
   endpoint: { ...emptyDraft('').endpoint, address: '10.0.0.5' },
   nodes: [{ ...emptyNode('a'), name: 'm1', address: '10.0.0.11', roles: 'master' }],
 };
-function specFrom(given: Draft): ClusterSpec {
-  const made = specOf(draft.parse(given));
-  return 'spec' in made ? made.spec : expect.unreachable(JSON.stringify(made.problems));
+function specFrom(input: Draft): ClusterSpec {
+  const result = specOf(draft.parse(input));
+  return 'spec' in result ? result.spec : expect.unreachable(JSON.stringify(result.problems));
 }
 
 test('no two settings share a field of the draft', () => {
@@ -27,20 +27,22 @@ test('no two settings share a field of the draft', () => {
 });
 
 test.each(formFields.filter(({ type }) => type === 'boolean' || type === 'choice'))(
-  'choosing $path changes only that setting, and its spec gives the choice back',
+  'choosing $path changes only that setting, and round-trips through the spec',
   (field) => {
-    const other = field.choices.find((value) => value !== field.usual) ?? !isChecked(small, field);
-    const spec = specFrom(withValue(small, field, other));
-    expect(differencesOf(specFrom(small), spec, ['m1'])).toMatchObject([{ path: field.path, wanted: JSON.stringify(other) }]);
+    const other = field.choices.find((value) => value !== field.usual) ?? !isChecked(minimalDraft, field);
+    const spec = specFrom(withValue(minimalDraft, field, other));
+    expect(differencesOf(specFrom(minimalDraft), spec, ['m1'])).toMatchObject([
+      { path: field.path, wanted: JSON.stringify(other) },
+    ]);
     expect(textOf(draftOf(spec), field)).toBe(String(other));
     expect(draftOf(spec).more).toBe('');
   },
 );
 
 test.each(formFields.filter(({ type }) => type !== 'boolean' && type !== 'choice'))(
-  'what is typed for $path is stored, gets into the document, and has its errors at its field',
+  'input for $path reaches the document, and its errors map to its field',
   (field) => {
-    const { document, merged } = documentOf(draft.parse(withValue(small, field, ' ７ ')));
+    const { document, merged } = documentOf(draft.parse(withValue(minimalDraft, field, ' ７ ')));
     expect(valueAt(document, field.path.split('.'))).toEqual(field.type === 'list' ? ['7'] : field.type === 'number' ? 7 : '7');
     expect(placeOf(field.path, merged)).toEqual({ field: field.draftField });
   },
@@ -53,19 +55,19 @@ test.each([
   ['selinux', false, { selinux: 'permissive' }],
   ['clones', false, { clones: 'renew' }],
 ] as const)(
-  'the checkbox of %s is stored as releases stored it, and leaves no trace in the spec once it is back',
-  (path, usual, stored) => {
+  'the checkbox of %s is stored as in earlier releases, and toggling it back restores the spec',
+  (path, isCheckedByDefault, stored) => {
     const field = formField(path);
-    expect(isChecked(small, field)).toBe(usual);
-    const toggled = withChecked(small, field, !usual);
-    expect(toggled).toEqual({ ...small, ...stored });
-    expect(isChecked(toggled, field)).toBe(!usual);
-    expect(documentOf(withChecked(toggled, field, usual)).document).toEqual(documentOf(small).document);
+    expect(isChecked(minimalDraft, field)).toBe(isCheckedByDefault);
+    const toggled = withChecked(minimalDraft, field, !isCheckedByDefault);
+    expect(toggled).toEqual({ ...minimalDraft, ...stored });
+    expect(isChecked(toggled, field)).toBe(!isCheckedByDefault);
+    expect(documentOf(withChecked(toggled, field, isCheckedByDefault)).document).toEqual(documentOf(minimalDraft).document);
   },
 );
 
-test('the first field of a group brings the others, and a default choice is stored as empty', () => {
-  const typed = withValue(small, formField('certificates.validity.leaves'), '90');
+test('setting one field of a group creates its siblings, and a default choice is stored as empty', () => {
+  const typed = withValue(minimalDraft, formField('certificates.validity.leaves'), '90');
   const chosen = withValue(typed, formField('certificates.algorithm'), 'rsa-2048');
   expect(chosen.certificates).toEqual({ algorithm: '', authorities: '', leaves: '90' });
 });

@@ -8,7 +8,7 @@ import { entries, plain, plainNetwork, plainPath, plainRange, wholeNumber } from
 
 // Converts the settings that have a `form` between a draft and a spec.
 
-/** What was typed into a field or chosen in it; empty if it was not used. */
+/** The value of a field as text; empty if it is not set. */
 export function textOf(draft: Draft, { draftField }: FormField): string {
   const value = valueAt(draft, draftField.split('.'));
   return typeof value === 'string' || typeof value === 'boolean' ? String(value) : '';
@@ -18,27 +18,27 @@ export function textOf(draft: Draft, { draftField }: FormField): string {
 export const isChecked = (draft: Draft, field: FormField): boolean =>
   (textOf(draft, field) || field.usual) === (field.checked ?? 'true');
 
-/** A draft in which the checkbox of a field is checked or not. */
+/** Returns the draft with a field's checkbox set or cleared. */
 export function withChecked(draft: Draft, field: FormField, isOn: boolean): Draft {
   const choice = field.choices.find((value) => (value === field.checked) === isOn);
   return withValue(draft, field, choice ?? isOn);
 }
 
-/** A draft with a value in a field. */
+/** Returns the draft with a field set to a value. */
 export function withValue(draft: Draft, { draftField, type, usual }: FormField, value: string | boolean): Draft {
   const [group = '', key] = draftField.split('.');
   if (key === undefined) return { ...draft, [group]: value };
   // a group of the draft has all its fields or none, and each is a text that is empty for the default
   const siblings = formFields.flatMap((field) => (field.draftField.startsWith(`${group}.`) ? field.draftField : []));
   const empty = Object.fromEntries(siblings.map((sibling) => [sibling.slice(group.length + 1), '']));
-  const held = valueAt(draft, [group]);
+  const current = valueAt(draft, [group]);
   return {
     ...draft,
-    [group]: { ...empty, ...(isObject(held) && held), [key]: type === 'choice' && value === usual ? '' : value },
+    [group]: { ...empty, ...(isObject(current) && current), [key]: type === 'choice' && value === usual ? '' : value },
   };
 }
 
-/** Corrects the typing variants of a format. */
+/** The input normaliser of each format. */
 const normalizers: Readonly<Record<string, (typed: string) => string>> = {
   cidr: plainNetwork,
   path: plainPath,
@@ -67,7 +67,7 @@ const nestedAt = ([key = '', ...rest]: readonly string[], value: Json): JsonObje
   [key]: rest.length === 0 ? value : nestedAt(rest, value),
 });
 
-/** The part of a spec that the fields of a draft give, valid or not. */
+/** Builds the part of a spec that comes from the draft's form fields, valid or not. */
 export const formSettings = (draft: Draft): JsonObject =>
   formFields.reduce<JsonObject>((settings, field) => {
     const value = specValue(draft, field);

@@ -12,12 +12,12 @@ test.each([
   '---\npackages: [chrony]\n',
   '"hardening": none',
   'hardening:\n  none\na: 1',
-])('the control sets the hardening in %j, and keeps the other settings', (more) => {
+])('sets the hardening in %j, and keeps the other settings', (more) => {
   expect(hardeningIn(strict(more))).toBe('strict');
   expect(load(strict(more).more)).toEqual({ ...(more === '' ? {} : (load(more) as object)), hardening: 'strict' });
 });
 
-test('comments stay, and so does text that is not YAML yet', () => {
+test('preserves comments, and text that is not valid YAML yet', () => {
   expect(strict('# why\npackages: [chrony]\n').more).toContain('# why\n');
   expect(strict('packages: [chr').more).toContain('packages: [chr');
 });

@@ -3,9 +3,9 @@ import { type HardeningId, hardeningSchema } from '../../components/chosen.ts';
 import { isObject } from '../../model/merge.ts';
 import type { Draft } from './draft.ts';
 
-// Stored drafts have the hardening among their further settings, so its control reads and writes that YAML.
+// Stored drafts have the hardening in their extra YAML (`more`), so the form control reads and writes that text.
 
-function mapIn(text: string): object | undefined {
+function parseMap(text: string): object | undefined {
   try {
     const document = text.trim() === '' ? {} : (load(text, { maxAliases: 0, maxDepth: 50 }) ?? {});
     return isObject(document) ? document : undefined;
@@ -15,13 +15,13 @@ function mapIn(text: string): object | undefined {
 }
 
 export const hardeningIn = ({ more }: Pick<Draft, 'more'>): HardeningId | undefined =>
-  hardeningSchema.safeParse(Reflect.get(mapIn(more) ?? {}, 'hardening')).data;
+  hardeningSchema.safeParse(Reflect.get(parseMap(more) ?? {}, 'hardening')).data;
 
-/** Comments stay, unless the YAML is in a form that a line cannot be added to. */
+/** Sets the hardening. Comments are preserved, unless the YAML is in a style that a line cannot be prepended to. */
 export function withHardening(draft: Draft, hardening: HardeningId): Draft {
   const rest = draft.more.replace(/^hardening:.*\n?/m, '');
   const more = `hardening: ${hardening}\n${rest}`;
-  const before = mapIn(draft.more);
-  const isSound = before === undefined || hardeningIn({ more }) === hardening;
-  return { ...draft, more: isSound ? more : dump({ ...before, hardening }, { lineWidth: -1 }) };
+  const before = parseMap(draft.more);
+  const canPrepend = before === undefined || hardeningIn({ more }) === hardening;
+  return { ...draft, more: canPrepend ? more : dump({ ...before, hardening }, { lineWidth: -1 }) };
 }

@@ -1,30 +1,33 @@
 import type { Json } from '../../model/scalars.ts';
 
 /** Invisible characters that are copied along from documents and chats. */
-const unseen = /[\u00ad\u200b-\u200f\u202a-\u202e\u2060\ufeff]/g;
+const invisibleCharacters = /[\u00ad\u200b-\u200f\u202a-\u202e\u2060\ufeff]/g;
 
-/** Characters that Chinese input methods type instead of ASCII: full-width digits, commas and stops. */
-export const plain = (typed: string): string =>
-  typed.normalize('NFKC').replace(unseen, '').replaceAll('。', '.').replaceAll('、', ',').trim();
+/**
+ * Normalises input: trims it, drops invisible characters, and converts the full-width digits and punctuation of Chinese input
+ * methods to ASCII.
+ */
+export const plain = (input: string): string =>
+  input.normalize('NFKC').replace(invisibleCharacters, '').replaceAll('。', '.').replaceAll('、', ',').trim();
 
-/** A network: spaces are removed from `10.244.0.0 / 16`. */
-export const plainNetwork = (typed: string): string => plain(typed).replace(/\s*\/\s*/, '/');
+/** Normalises a CIDR: removes the spaces from `10.244.0.0 / 16`. */
+export const plainNetwork = (input: string): string => plain(input).replace(/\s*\/\s*/, '/');
 
-/** A directory: `/data/` becomes `/data`. */
-export const plainPath = (typed: string): string => plain(typed).replace(/(?<=.)\/+$/, '');
+/** Normalises a directory: `/data/` becomes `/data`. */
+export const plainPath = (input: string): string => plain(input).replace(/(?<=.)\/+$/, '');
 
-/** A range of numbers: all kinds of dashes and tildes become `-`. */
-export const plainRange = (typed: string): string => plain(typed).replace(/^(\d+)\s*[-‐-―−~〜]+\s*(?=\d+$)/, '$1-');
+/** Normalises a numeric range: all kinds of dashes and tildes become `-`. */
+export const plainRange = (input: string): string => plain(input).replace(/^(\d+)\s*[-‐-―−~〜]+\s*(?=\d+$)/, '$1-');
 
-/** Entries separated by commas, semicolons or white space. */
-export const entries = (typed: string): string[] =>
-  plain(typed)
+/** Splits a list at commas, semicolons and white space. */
+export const entries = (input: string): string[] =>
+  plain(input)
     .split(/[\s,;]+/)
     .filter(Boolean);
 
-/** A whole number, or the text as it was typed, which the schema will refuse. */
-export const wholeNumber = (typed: string): number | string => {
-  const text = plain(typed);
+/** Parses an integer; any other text is returned for the schema to reject. */
+export const wholeNumber = (input: string): number | string => {
+  const text = plain(input);
   return /^\d{1,9}$/.test(text) ? Number(text) : text;
 };
 
@@ -34,25 +37,25 @@ export interface ReadList<T> {
   readonly wrong: readonly string[];
 }
 
-/** `key=value` entries. */
-export function readLabels(typed: string): ReadList<Record<string, string>> {
-  const read = entries(typed).map((entry) => ({ entry, parts: /^([^=]+)=([^=]*)$/.exec(entry) }));
+/** Parses `key=value` entries. */
+export function readLabels(input: string): ReadList<Record<string, string>> {
+  const parsed = entries(input).map((entry) => ({ entry, parts: /^([^=]+)=([^=]*)$/.exec(entry) }));
   return {
-    value: Object.fromEntries(read.flatMap(({ parts }) => (parts ? [[parts[1] ?? '', parts[2] ?? '']] : []))),
-    wrong: read.flatMap(({ entry, parts }) => (parts ? [] : [entry])),
+    value: Object.fromEntries(parsed.flatMap(({ parts }) => (parts ? [[parts[1] ?? '', parts[2] ?? '']] : []))),
+    wrong: parsed.flatMap(({ entry, parts }) => (parts ? [] : [entry])),
   };
 }
 
-/** `key=value:effect` entries; without a value, `key:effect`. */
-export function readTaints(typed: string): ReadList<Json[]> {
-  const form = /^([^=:]+)(?:=([^=:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)$/;
-  const read = entries(typed).map((entry) => ({ entry, parts: form.exec(entry) }));
+/** Parses `key=value:effect` and `key:effect` entries. */
+export function readTaints(input: string): ReadList<Json[]> {
+  const pattern = /^([^=:]+)(?:=([^=:]*))?:(NoSchedule|PreferNoSchedule|NoExecute)$/;
+  const parsed = entries(input).map((entry) => ({ entry, parts: pattern.exec(entry) }));
   return {
-    value: read.flatMap(({ parts }) => {
+    value: parsed.flatMap(({ parts }) => {
       if (!parts) return [];
       const [, key = '', value, effect = ''] = parts;
       return [{ key, ...(value === undefined || value === '' ? {} : { value }), effect }];
     }),
-    wrong: read.flatMap(({ entry, parts }) => (parts ? [] : [entry])),
+    wrong: parsed.flatMap(({ entry, parts }) => (parts ? [] : [entry])),
   };
 }

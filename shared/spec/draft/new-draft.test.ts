@@ -13,8 +13,8 @@ const { nodes, endpoint } = existing;
 const filled: Draft = { ...newDraft('prod'), nodes, endpoint, kubernetes: '1.34.4' };
 
 function specFrom(draft: Draft): ClusterSpec {
-  const made = specOf(draft);
-  return 'spec' in made ? made.spec : expect.unreachable(JSON.stringify(made.problems));
+  const result = specOf(draft);
+  return 'spec' in result ? result.spec : expect.unreachable(JSON.stringify(result.problems));
 }
 
 test('a new cluster has scheduled backups and automatic renewal', () => {
@@ -24,7 +24,7 @@ test('a new cluster has scheduled backups and automatic renewal', () => {
   });
 });
 
-test('the draft of a spec without them gets neither', () => {
+test('the draft of an existing spec does not gain backups or automatic renewal', () => {
   const { backup, certificates } = specFrom(existing);
   expect([backup, certificates.autoRenew]).toEqual([undefined, undefined]);
 });

@@ -8,7 +8,10 @@ import { plain } from './lists.ts';
 
 const autoRenew = formField('certificates.autoRenew');
 
-/** The draft of a new cluster. Backups and renewal are written into it: as defaults of the spec they would change existing clusters. */
+/**
+ * Creates the draft of a new cluster, with backups and automatic renewal enabled. As spec defaults they would change existing
+ * clusters.
+ */
 export const newDraft = (name: string, purpose?: Draft['purpose']): Draft => ({
   ...withChecked(emptyDraft(name, purpose), autoRenew, true),
   backup: { interval: backup.parse({}).interval, retention: '' },
@@ -16,7 +19,7 @@ export const newDraft = (name: string, purpose?: Draft['purpose']): Draft => ({
 
 /** Turns automatic renewal off where another choice rules it out, so that a preset is never the cause of an error. */
 export function withoutImpossibleRenewal(draft: Draft): Draft {
-  const leaves = Number.parseInt(plain(draft.certificates?.leaves ?? ''), 10);
-  const obstacles = renewalObstacles(plain(draft.kubernetes), hardeningIn(draft), leaves);
+  const leafValidityDays = Number.parseInt(plain(draft.certificates?.leaves ?? ''), 10);
+  const obstacles = renewalObstacles(plain(draft.kubernetes), hardeningIn(draft), leafValidityDays);
   return obstacles.length > 0 && isChecked(draft, autoRenew) ? withChecked(draft, autoRenew, false) : draft;
 }

@@ -11,6 +11,6 @@ test.each([
   ['certificates.authorities', 'never'],
   ['network.dnsDomain', 'never'],
   ['podNetwork', 'not-yet'],
-])('what a deployed cluster does with the field %s is what it does with its setting: %s', (field, rule) => {
+])('the field %s has the mutability of its spec setting: %s', (field, rule) => {
   expect(changeableOf({ path: pathOfField(field), node: undefined })).toBe(rule);
 });

@@ -12,13 +12,13 @@ export interface Place {
 }
 
 type Table = readonly (readonly [prefix: string, field: string])[];
-const same = (...paths: readonly string[]): Table => paths.map((path) => [path, path]);
+const identity = (...paths: readonly string[]): Table => paths.map((path) => [path, path]);
 
-/** Paths in the spec and the fields that they belong to; the first match counts. */
+/** Maps spec paths to draft fields; the first match wins. */
 const fields: Table = [
   ...formFields.map(({ path, draftField }) => [path, draftField] as const),
-  ...same('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),
-  ...endpointChoices.flatMap((choice) => same(...fieldsOf(choice).map(({ key }) => `endpoint.${key}`))),
+  ...identity('nodes', 'name', 'kubernetes', 'access.user', 'access.become', 'time.servers'),
+  ...endpointChoices.flatMap((choice) => identity(...fieldsOf(choice).map(({ key }) => `endpoint.${key}`))),
   ...networkChoices.flatMap((choice) => fieldsOf(choice).map(({ key }) => [`network.plugin.${key}`, `network.${key}`] as const)),
   [endpointHostsKey, `endpoint.${endpointHostsKey}`],
   ['network.plugin', 'podNetwork'],
@@ -34,10 +34,10 @@ const fields: Table = [
   ['access', 'access.auth'],
   ['time', 'time.source'],
   ['certificates.parent', 'parent'],
-  ...same('backup.retention'),
+  ...identity('backup.retention'),
   ['backup', 'backup.interval'],
-  ...same('registry.address', 'registry.port', 'registry.project', 'registry.ca'),
-  ...registryChoices.flatMap((choice) => same(...Object.keys(choice.fields).map((key) => `registry.${key}`))),
+  ...identity('registry.address', 'registry.port', 'registry.project', 'registry.ca'),
+  ...registryChoices.flatMap((choice) => identity(...Object.keys(choice.fields).map((key) => `registry.${key}`))),
   ['registry.login', 'registry.user'],
   ['registry', 'registry.kind'],
   ['applications.path', 'volumes'],
@@ -45,45 +45,45 @@ const fields: Table = [
   ['applications.addresses', 'addressPool'],
 ];
 
-/** The same for paths within a node. */
+/** Maps paths within a node to columns of the node table. */
 const columns: Table = [
-  ...same('name', 'address', 'port', 'nodeAddress', 'interface', 'hostname', 'roles', 'labels', 'taints'),
-  ...same('access.user', 'access.become'),
+  ...identity('name', 'address', 'port', 'nodeAddress', 'interface', 'hostname', 'roles', 'labels', 'taints'),
+  ...identity('access.user', 'access.become'),
   ['access.bastion', 'bastion.auth'],
   ['access', 'access.auth'],
   ['storage.root', 'storageRoot'],
 ];
 
-const within = (path: string, prefix: string): boolean =>
+const isWithin = (path: string, prefix: string): boolean =>
   path === prefix || path.startsWith(`${prefix}.`) || path.startsWith(`${prefix}[`);
-const lookUp = (table: Table, path: string): string => table.find(([prefix]) => within(path, prefix))?.[1] ?? 'more';
+const lookUp = (table: Table, path: string): string => table.find(([prefix]) => isWithin(path, prefix))?.[1] ?? 'more';
 
-/** Whether a merged document sets the value at a path (`a.b[0]`). */
-function decidedBy(patch: Json | undefined, path: string): boolean {
-  let inside = patch;
+/** Whether the extra YAML sets the value at a path (`a.b[0]`). */
+function isSetBy(patch: Json | undefined, path: string): boolean {
+  let nested = patch;
   for (const key of path.split(/[.[]/)) {
-    if (!isObject(inside)) return inside !== undefined;
-    inside = Object.hasOwn(inside, key) ? inside[key] : undefined;
+    if (!isObject(nested)) return nested !== undefined;
+    nested = Object.hasOwn(nested, key) ? nested[key] : undefined;
   }
-  return inside !== undefined && !isObject(inside);
+  return nested !== undefined && !isObject(nested);
 }
 
-/** The documents that are merged over the fields: one for the whole spec, and one for each row by its position. */
+/** The parsed extra YAML (`more`): one document for the whole spec, and one for each row by position. */
 export interface Merged {
   readonly all: Json | undefined;
   readonly rows: readonly { readonly key: string; readonly more: Json | undefined }[];
 }
 
-/** The field that a path in the spec belongs to. */
+/** Finds the draft field that a spec path belongs to. */
 export function placeOf(path: string, { all, rows }: Merged): Place {
-  if (path === '' || decidedBy(all, path)) return { field: 'more' };
-  const [, position, , inside = ''] = /^nodes\[(\d+)\](\.(.*))?$/.exec(path) ?? [];
+  if (path === '' || isSetBy(all, path)) return { field: 'more' };
+  const [, position, , nested = ''] = /^nodes\[(\d+)\](\.(.*))?$/.exec(path) ?? [];
   if (position === undefined) return { field: lookUp(fields, path.replace(/^applications\[\d+\]/, 'applications')) };
   const row = rows[Number(position)];
   if (!row) return { field: 'more' };
-  const field = inside === '' || decidedBy(row.more, inside) ? 'more' : lookUp(columns, inside);
+  const field = nested === '' || isSetBy(row.more, nested) ? 'more' : lookUp(columns, nested);
   return { field, node: row.key };
 }
 
-/** The path in the spec of a field of the draft. */
-export const pathOfField = (field: string): string => fields.find(([, own]) => own === field)?.[0] ?? field;
+/** Finds the spec path of a draft field. */
+export const pathOfField = (field: string): string => fields.find(([, draftField]) => draftField === field)?.[0] ?? field;

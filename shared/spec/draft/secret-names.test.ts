@@ -13,49 +13,54 @@ const draftWith = (change: Partial<Draft>): Draft => ({
 });
 const names = (change: Partial<Draft>) => secretNames(draftWith(change)).map(({ name }) => name);
 
-describe('secretNames', () => {
+describe('the secrets that a draft needs', () => {
   test.each<[string, Partial<AccessDraft>, string[]]>([
     ['a password', {}, ['ssh.password']],
     ['a key', { auth: 'key' }, ['ssh.key']],
     ['a key with a passphrase', { auth: 'key', passphrase: true }, ['ssh.key', 'ssh.passphrase']],
     ['an agent', { auth: 'agent' }, []],
     ['sudo with the same password', { become: 'sudo' }, ['ssh.password']],
-    ['sudo with another', { become: 'sudo', becomeSamePassword: false }, ['ssh.password', 'ssh.become']],
-    ['a key, and sudo that asks for nothing', { auth: 'key', become: 'sudo' }, ['ssh.key']],
-    ['a key, and su, which always asks', { auth: 'key', become: 'su' }, ['ssh.key', 'ssh.become']],
+    ['sudo with another password', { become: 'sudo', becomeSamePassword: false }, ['ssh.password', 'ssh.become']],
+    ['a key and passwordless sudo', { auth: 'key', become: 'sudo' }, ['ssh.key']],
+    ['a key and su, which always prompts', { auth: 'key', become: 'su' }, ['ssh.key', 'ssh.become']],
     [
-      'names of its own',
+      'a login with custom secret names',
       { become: 'sudo', becomeSamePassword: false, secrets: { login: 'ssh', become: 'root' } },
       ['ssh', 'root'],
     ],
-  ])('%s', (_, change, expected) => {
+  ])('are named for %s', (_, change, expected) => {
     expect(names({ access: access(change) })).toEqual(expected);
     // the spec refers to the same names
-    const made = specOf(draftWith({ access: access(change) }));
-    const referred = 'spec' in made ? JSON.stringify(made.spec.access).match(/(?<="(secret|passphrase)":")[^"]+/g) : null;
-    expect(new Set(referred)).toEqual(new Set(expected));
+    const result = specOf(draftWith({ access: access(change) }));
+    const referenced = 'spec' in result ? JSON.stringify(result.spec.access).match(/(?<="(secret|passphrase)":")[^"]+/g) : null;
+    expect(new Set(referenced)).toEqual(new Set(expected));
   });
 
-  test('of a row do not change when the row is moved or renamed, or gets another address', () => {
-    const own = { ...emptyNode('n7'), name: 'a', address: '10.0.0.1', access: access({ user: 'ops' }) };
-    const before = secretNames(draftWith({ nodes: [own, emptyNode('n8')] }));
-    const after = secretNames(draftWith({ nodes: [emptyNode('n8'), { ...own, name: 'b', address: '10.0.0.2' }] }));
+  test('keep their names when a row is moved, renamed or given another address', () => {
+    const nodeWithLogin = { ...emptyNode('n7'), name: 'a', address: '10.0.0.1', access: access({ user: 'ops' }) };
+    const before = secretNames(draftWith({ nodes: [nodeWithLogin, emptyNode('n8')] }));
+    const after = secretNames(draftWith({ nodes: [emptyNode('n8'), { ...nodeWithLogin, name: 'b', address: '10.0.0.2' }] }));
     expect(before).toEqual(after);
     expect(before.map(({ name }) => name)).toEqual(['ssh.password', 'node.n7.password']);
   });
 
-  test('include a password for the customer’s registry only if it needs a login', () => {
+  test('include a password for an external registry only if it needs a login', () => {
     const harbor: RegistryDraft = { ...noRegistry, kind: 'external', address: 'h', project: 'k', user: 'robot' };
-    const of = (change: Partial<RegistryDraft>) =>
+    const namesWith = (change: Partial<RegistryDraft>) =>
       registrySecrets({ registry: { ...harbor, ...change } }).map(({ name }) => name);
-    expect(of({})).toEqual(['registry.password']);
-    expect(of({ secret: 'harbor' })).toEqual(['harbor']);
-    expect([of({ user: ' ' }), of({ kind: 'cluster' }), of({ kind: 'none' }), registrySecrets({})]).toEqual([[], [], [], []]);
+    expect(namesWith({})).toEqual(['registry.password']);
+    expect(namesWith({ secret: 'harbor' })).toEqual(['harbor']);
+    expect([namesWith({ user: ' ' }), namesWith({ kind: 'cluster' }), namesWith({ kind: 'none' }), registrySecrets({})]).toEqual([
+      [],
+      [],
+      [],
+      [],
+    ]);
   });
 
-  test('include only secrets that a node needs; the bastion has its own', () => {
-    const own = { ...emptyNode('n7'), access: access({ auth: 'agent' }) };
+  test('omit the common login if no node uses it, and include the login of the bastion', () => {
+    const nodeWithLogin = { ...emptyNode('n7'), access: access({ auth: 'agent' }) };
     const bastion = { address: '10.9.9.9', port: '', user: 'ops', auth: 'password' } as const;
-    expect(names({ nodes: [own], bastion })).toEqual(['bastion.password']);
+    expect(names({ nodes: [nodeWithLogin], bastion })).toEqual(['bastion.password']);
   });
 });

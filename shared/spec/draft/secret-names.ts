@@ -13,7 +13,7 @@ export interface NeededSecret {
 
 type Login = Pick<AccessDraft, 'auth' | 'passphrase' | 'secrets'>;
 
-/** The webhook that is told how runs end. Whoever knows the address can write there. */
+/** The secret with the URL of the webhook for run notifications. Anyone who knows the URL can post to it. */
 export const webhookSecret = 'notify.webhook';
 
 /** The first parts of secret names, by owner. */
@@ -29,7 +29,7 @@ function becomeName(access: AccessDraft, scope: string): string | undefined {
   const { become, becomeSamePassword, secrets } = access;
   if (become === 'none') return undefined;
   if (becomeSamePassword && hasPassword(access)) return loginName(access, scope);
-  // su always asks; sudo may be configured without a password
+  // su always prompts; sudo may be configured without a password
   if (becomeSamePassword && become === 'sudo') return undefined;
   return secrets?.become ?? `${scope}.become`;
 }
@@ -49,25 +49,25 @@ export function becomeOf(access: AccessDraft, scope: string): JsonObject | undef
   return { kind: access.become, ...(secret === undefined ? {} : { secret }) };
 }
 
-function ofLogin(login: Login, scope: string, place: Place): NeededSecret[] {
+function loginSecrets(login: Login, scope: string, place: Place): NeededSecret[] {
   if (login.auth === 'agent') return [];
   const needed: NeededSecret[] = [{ name: loginName(login, scope), use: login.auth === 'key' ? 'key' : 'password', place }];
   if (login.auth === 'key' && login.passphrase) needed.push({ name: passphraseName(login, scope), use: 'passphrase', place });
   return needed;
 }
 
-function ofAccess(access: AccessDraft, scope: string, node?: string): NeededSecret[] {
-  const at = (field: string): Place => (node === undefined ? { field } : { field, node });
+function accessSecrets(access: AccessDraft, scope: string, node?: string): NeededSecret[] {
+  const locate = (field: string): Place => (node === undefined ? { field } : { field, node });
   const become = becomeName(access, scope);
-  const login = ofLogin(access, scope, at('access.auth'));
+  const login = loginSecrets(access, scope, locate('access.auth'));
   return become === undefined || login.some(({ name }) => name === become)
     ? login
-    : [...login, { name: become, use: 'become', place: at('access.become') }];
+    : [...login, { name: become, use: 'become', place: locate('access.become') }];
 }
 
-const ofBastion = (bastion: BastionDraft | undefined): NeededSecret[] => [
-  ...(bastion ? ofLogin(bastion, scopes.bastion, { field: 'bastion.auth' }) : []),
-  ...(bastion?.via ? ofLogin(bastion.via, scopes.via, { field: 'bastion.via.auth' }) : []),
+const bastionSecrets = (bastion: BastionDraft | undefined): NeededSecret[] => [
+  ...(bastion ? loginSecrets(bastion, scopes.bastion, { field: 'bastion.auth' }) : []),
+  ...(bastion?.via ? loginSecrets(bastion.via, scopes.via, { field: 'bastion.via.auth' }) : []),
 ];
 
 /** The secrets of the company's CA. They are needed once, when the cluster's CAs are created. */
@@ -79,25 +79,30 @@ export function parentSecrets({ parent }: Pick<Draft, 'parent'>): readonly Neede
   return passphrase ? [key, { name: secrets?.passphrase ?? 'company-ca.passphrase', use: 'passphrase', place }] : [key];
 }
 
-/** The password of the customer's registry, if it needs a login. */
+/** The password of an external registry, if it needs a login. */
 export function registrySecrets({ registry }: Pick<Draft, 'registry'>): readonly NeededSecret[] {
   if (registry?.kind !== 'external' || registry.user.trim() === '') return [];
   return [{ name: registry.secret ?? 'registry.password', use: 'password', place: { field: 'registry.user' } }];
 }
 
 /**
- * The secrets of the network screen that are missing in the vault: the registry's password, and, until the cluster is finished,
- * the secrets of the company's CA. Empty while the content of the vault is unknown.
+ * Finds the secrets of the network screen that are missing in the vault: the registry's password and, until the cluster is
+ * running, the secrets of the company's CA. Empty while the vault's content is unknown.
  */
-export function lackingForNetwork(draft: Draft, kept: ReadonlySet<string> | undefined, stands: boolean): readonly NeededSecret[] {
-  if (kept === undefined) return [];
-  return [...registrySecrets(draft), ...(stands ? [] : parentSecrets(draft))].filter(({ name }) => !kept.has(name));
+export function lackingForNetwork(
+  draft: Draft,
+  storedNames: ReadonlySet<string> | undefined,
+  isRunning: boolean,
+): readonly NeededSecret[] {
+  if (storedNames === undefined) return [];
+  return [...registrySecrets(draft), ...(isRunning ? [] : parentSecrets(draft))].filter(({ name }) => !storedNames.has(name));
 }
 
 /** Every secret that the draft needs for logging in, without duplicates. */
 export function secretNames(draft: Draft): readonly NeededSecret[] {
-  const own = draft.nodes.flatMap(({ key, access }) => (access ? ofAccess(access, scopes.node(key), key) : []));
-  const common = draft.nodes.length > 0 && draft.nodes.every(({ access }) => access) ? [] : ofAccess(draft.access, scopes.common);
-  const all = [...common, ...ofBastion(draft.bastion), ...own];
+  const perNode = draft.nodes.flatMap(({ key, access }) => (access ? accessSecrets(access, scopes.node(key), key) : []));
+  const common =
+    draft.nodes.length > 0 && draft.nodes.every(({ access }) => access) ? [] : accessSecrets(draft.access, scopes.common);
+  const all = [...common, ...bastionSecrets(draft.bastion), ...perNode];
   return [...new Map(all.map((secret) => [secret.name, secret])).values()];
 }

@@ -9,45 +9,43 @@ import type { Draft } from './draft.ts';
 import { placeOf, type Merged, type Place } from './place.ts';
 import { validPart } from './valid-part.ts';
 
-/** The problems, and the fields where they can be corrected; no field if they concern the whole draft. */
+/** A problem, and the fields where it can be corrected; no field if it concerns the whole draft. */
 export interface FieldProblem {
   readonly problem: Problem;
   readonly places: readonly Place[];
 }
 
-/** A spec and its text, which parses to the same spec; or all problems, including those of half-typed fields. */
+/** A spec and its text, which parses to the same spec; or all problems, including those of incomplete fields. */
 export type DraftSpec =
   { readonly spec: ClusterSpec; readonly text: string } | { readonly problems: readonly [FieldProblem, ...FieldProblem[]] };
 
-/**
- * The spec of a draft. Fast enough to run with every keystroke for hundreds of nodes: the text is created only when it is read.
- */
+/** Converts a draft to a spec. Fast enough to run on every keystroke with hundreds of nodes: the text is rendered lazily. */
 export function specOf(draft: Draft): DraftSpec {
-  const { document, merged, problems: unreadable } = documentOf(draft);
+  const { document, merged, problems: conversionProblems } = documentOf(draft);
   const parsed = clusterSpec.safeParse(document);
-  const found = parsed.success ? rules(parsed.data) : unsound(document, parsed.error.issues);
-  const [first, ...more] = [...unreadable, ...found].map((p) => placed(p, merged));
+  const specProblems = parsed.success ? rules(parsed.data) : checkInvalidDocument(document, parsed.error.issues);
+  const [first, ...more] = [...conversionProblems, ...specProblems].map((p) => locateProblem(p, merged));
   if (first) return { problems: [first, ...more] };
   if (!parsed.success) throw new Error('a refused document has an issue');
   let text: string | undefined;
   return {
     spec: parsed.data,
     get text() {
-      return (text ??= textOf(document));
+      return (text ??= formatSpec(document));
     },
   };
 }
 
 type Issues = Parameters<typeof explainIssues>[0];
 
-function unsound(document: JsonObject, issues: Issues): Problem[] {
+function checkInvalidDocument(document: JsonObject, issues: Issues): Problem[] {
   const rest = validPart(document, issues);
-  const ruled = rest ? rules(rest.spec).filter((p) => !pathsOf(p).some((path) => rest.unsound.has(path))) : [];
-  return [...explainIssues(issues, document), ...ruled];
+  const ruleProblems = rest ? rules(rest.spec).filter((p) => !problemPaths(p).some((path) => rest.unsound.has(path))) : [];
+  return [...explainIssues(issues, document), ...ruleProblems];
 }
 
 /** The paths in the spec that a problem is about. */
-function pathsOf({ code, params }: Problem): readonly string[] {
+function problemPaths({ code, params }: Problem): readonly string[] {
   const { path, paths } = params;
   switch (code) {
     case 'spec.no-master':
@@ -71,20 +69,20 @@ function pathsOf({ code, params }: Problem): readonly string[] {
   }
 }
 
-function placed(p: Problem, merged: Merged): FieldProblem {
+function locateProblem(p: Problem, merged: Merged): FieldProblem {
   if (p.code === 'spec.syntax') return { problem: p, places: [{ field: 'more' }] };
-  const paths = p.code === 'spec.unknown-key' ? [] : pathsOf(p);
+  const paths = p.code === 'spec.unknown-key' ? [] : problemPaths(p);
   const places = paths.map((path) => placeOf(path, merged));
   return { problem: p, places: places.length > 0 ? places : [{ field: 'more' }] };
 }
 
-/** Writes each node and each small map on one line, and site settings, which may be long, on several. */
-function textOf({ merge, ...document }: JsonObject): string {
+/** Writes each node and each small map on one line, and the `merge` settings, which may be long, on several. */
+function formatSpec({ merge, ...document }: JsonObject): string {
   const options = { lineWidth: -1, noRefs: true } as const;
   return dump(document, { ...options, flowLevel: 2 }) + (merge === undefined ? '' : dump({ merge }, options));
 }
 
-/** The number of masters and its consequences. */
+/** The number of masters, and the failures that etcd's quorum tolerates. */
 export interface Quorum {
   readonly masters: number;
   /** How many masters may fail at the same time. */

@@ -23,11 +23,13 @@ export function validPart(
   document: JsonObject,
   issues: readonly { readonly path: Path; readonly keys?: readonly string[] }[],
 ): ValidPart | undefined {
-  const wrong = issues.flatMap(({ path, keys }) => (keys ? keys.map((key) => [...path, key]) : [path])).map(cut);
-  const rest = wrong.reduce<Json>(without, document);
+  const invalidPaths = issues
+    .flatMap(({ path, keys }) => (keys ? keys.map((key) => [...path, key]) : [path]))
+    .map(truncateToField);
+  const rest = invalidPaths.reduce<Json>(removePath, document);
   if (!isObject(rest) || !Array.isArray(rest['nodes'])) return undefined;
-  const parsed = clusterSpec.safeParse(filled(rest, rest['nodes']));
-  return parsed.success ? { spec: parsed.data, unsound: new Set(wrong.map(written)) } : undefined;
+  const parsed = clusterSpec.safeParse(fillPlaceholders(rest, rest['nodes']));
+  return parsed.success ? { spec: parsed.data, unsound: new Set(invalidPaths.map(written)) } : undefined;
 }
 
 /** The spec of a document, with placeholders for invalid parts; undefined if that is impossible. */
@@ -36,24 +38,24 @@ export function validSpec(document: JsonObject): ClusterSpec | undefined {
   return parsed.success ? parsed.data : validPart(document, parsed.error.issues)?.spec;
 }
 
-/** Removes the whole field, not a part of it. */
-const cut = (path: Path): Path =>
+/** Truncates a path to its field, so that the whole field is removed. */
+const truncateToField = (path: Path): Path =>
   path.slice(0, path[0] === 'nodes' ? 3 : ['access', 'time', 'registry', endpointHostsKey].includes(String(path[0])) ? 1 : 2);
 
-function without(value: Json, [key, ...rest]: Path): Json {
+function removePath(value: Json, [key, ...rest]: Path): Json {
   if (key === undefined) return value;
-  if (Array.isArray(value)) return value.map((item, i) => (i === key ? (rest.length === 0 ? {} : without(item, rest)) : item));
+  if (Array.isArray(value)) return value.map((item, i) => (i === key ? (rest.length === 0 ? {} : removePath(item, rest)) : item));
   if (!isObject(value) || !Object.hasOwn(value, key)) return value;
   return Object.fromEntries(
-    Object.entries(value).flatMap(([k, inside]) => {
-      if (k !== key) return [[k, inside]];
-      return rest.length === 0 ? [] : [[k, without(inside, rest)]];
+    Object.entries(value).flatMap(([k, child]) => {
+      if (k !== key) return [[k, child]];
+      return rest.length === 0 ? [] : [[k, removePath(child, rest)]];
     }),
   );
 }
 
 /** Placeholders for required values: names, and addresses from a network that is never used (240.0.0.0/4). */
-const filled = (rest: JsonObject, nodes: readonly Json[]): JsonObject => {
+const fillPlaceholders = (rest: JsonObject, nodes: readonly Json[]): JsonObject => {
   const endpoint = isObject(rest['endpoint']) ? rest['endpoint'] : {};
   return {
     ...rest,

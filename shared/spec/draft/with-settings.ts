@@ -4,8 +4,8 @@ import { readMore } from './document.ts';
 import type { Draft } from './draft.ts';
 
 /**
- * Adds settings without a field to the draft's YAML. What was typed there stays as it is if the settings can follow it; otherwise it is
- * written anew, below its comment lines.
+ * Adds settings without a field to the draft's extra YAML. They are appended if the result is valid; otherwise the YAML is
+ * rewritten below its comment lines.
  */
 export function withSettings(draft: Draft, settings: JsonObject): Draft {
   const appended = `${draft.more.trimEnd()}\n${yaml(settings)}`.replace(/^\n/, '');

@@ -4,6 +4,6 @@ export const isEncrypted = (value: string): boolean => value.includes('$ANSIBLE_
 /** Whether a value still has to be filled in: by Jinja, Go templates, Terraform, a shell, or a person (`<address>`). */
 export const isComputed = (value: string): boolean => /\{\{|\{%|%\{|\$\{|\$\(|^\$\w+$|^<[^<>]+>$/.test(value.trim());
 
-/** The same for a secret, which may contain any character: only if the whole value is a placeholder. */
+/** Whether a secret is a placeholder. A secret may contain any character, so only a complete placeholder counts. */
 export const isComputedSecret = (value: string): boolean =>
   /\{\{.*\}\}/s.test(value) || /^(\$\{[\w.]+\}|\$\([^()]*\)|<[^<>]+>)$/.test(value.trim());

@@ -4,10 +4,10 @@ import { decodeFile } from './decode-file.ts';
 declare const TextEncoder: new () => { encode: (text: string) => Uint8Array };
 
 const text = '主机名,IP\nm1,192.0.2.11\n';
-const utf8 = (written: string) => new TextEncoder().encode(written);
-const utf16 = (written: string, order: 'little' | 'big') =>
+const utf8 = (source: string) => new TextEncoder().encode(source);
+const utf16 = (source: string, order: 'little' | 'big') =>
   Uint8Array.from(
-    Array.from(written).flatMap((letter) => {
+    Array.from(source).flatMap((letter) => {
       const [high, low] = [letter.charCodeAt(0) >> 8, letter.charCodeAt(0) & 255];
       return order === 'big' ? [high, low] : [low, high];
     }),
@@ -23,7 +23,7 @@ test.each([
   ['UTF-16', utf16(text, 'little')],
   ['UTF-16', utf16(text, 'big')],
   ['GB18030', Uint8Array.from([...title, ...utf8(text.slice(3))])],
-])('text in %s', (encoding, bytes) => {
+])('decodes text in %s', (encoding, bytes) => {
   expect(decodeFile(bytes)).toEqual({ text, encoding });
 });
 
@@ -32,6 +32,6 @@ test.each([
   [{ refused: 'old-workbook' }, [0xd0, 0xcf, 0x11, 0xe0, 0xa1, 0xb1]],
   [{ refused: 'binary' }, [0x47, 0x49, 0x46, 0, 0, 0, 0, 0]],
   [{ text: 'a\uFFFD', encoding: 'UTF-8' }, [0x61, 0xff]],
-])('%j', (expected, bytes) => {
+])('classifies other bytes as %j', (expected, bytes) => {
   expect(decodeFile(Uint8Array.from(bytes))).toEqual(expected);
 });

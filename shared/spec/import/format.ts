@@ -1,7 +1,7 @@
 import type { FileKind } from '../../problems/file-kinds.ts';
 import type { ImportResult } from './found.ts';
 
-/** What was found in a file. `kind` is set if the content tells more exactly which file it is. */
+/** The result of reading a file. `kind` is set if the content identifies the format more precisely. */
 export type Read = ImportResult & { readonly kind?: FileKind };
 
 /**

@@ -6,7 +6,7 @@ import type { SkippedItem } from './left.ts';
 
 export type Roles = NodeDraft['roles'];
 
-/** How a list says to log in to a host. Its secrets are kept separate from everything that a draft stores. */
+/** A host's login in an imported list. Its secrets are never stored in a draft. */
 export interface FoundLogin {
   readonly user?: string | undefined;
   readonly password?: string | undefined;
@@ -20,7 +20,7 @@ export interface FoundLogin {
   readonly becomePassword?: string | undefined;
 }
 
-/** The login of a host, if anything is known about it. */
+/** Wraps a login as `{ login }` for spreading; empty if none of its fields is set. */
 export const loginOf = (login: FoundLogin): { readonly login?: FoundLogin } =>
   Object.values(login).some((value) => value !== undefined && value !== false) ? { login } : {};
 
@@ -30,7 +30,7 @@ export type FoundColumns = Omit<NodeDraft, 'key' | 'access' | 'roles' | 'more'>;
 /** A host in a list. Fields that the list does not have are absent. */
 export interface FoundHost extends Partial<FoundColumns> {
   readonly roles?: Roles | undefined;
-  /** How the role was decided, if the list does not say it. */
+  /** How the role was inferred, if the list does not state it. */
   readonly assumed?: Assumption | undefined;
   /** The list has one name for several addresses. */
   readonly isNumbered?: boolean;
@@ -102,7 +102,7 @@ export interface ImportResult {
   readonly problems: readonly Problem[];
 }
 
-/** The row of a VIP as the endpoint. A port 22 beside it only fills the column. */
+/** Converts a VIP's row to the endpoint setting. Port 22 is ignored, since it only fills the SSH port column. */
 export const endpointOf = ({ name = 'VIP', address = '', port = '22' }: FoundHost): FoundSetting => ({
   field: 'endpointAddress',
   value: port === '22' || port === '' ? address : `${address}:${port}`,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { importText } from './nodes.ts';
 import { told } from './told.fixture.ts';
 
-// what public inventories, guides and tables contain, reduced
+// reduced samples of public inventories, guides and tables
 test.each([
   [
     'Host m1\n  HostName 192.0.2.11\n  User ops\n  ProxyCommand ssh -W %h:%p %r@203.0.113.9',
@@ -35,7 +35,7 @@ test.each([
     'm2 master address=192.0.2.12',
   ],
   ['主机名,IP,数据盘\nm1,192.0.2.11,200G', 'left column 数据盘: unused'],
-])('%j', (text, line) => {
+])('imports the real-world sample %j', (text, line) => {
   expect(told(text).filter((one) => one === line)).toEqual([line]);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from './told.fixture.ts';
 
-test('hosts with their short names; names for the host itself are no nodes', () => {
+test('reads hosts by their short names, and skips loopback entries', () => {
   const text = `127.0.0.1   localhost localhost.localdomain localhost4
 ::1         localhost ip6-localhost
 192.0.2.11  k8s-master1.example.com k8s-master1 # the first
@@ -19,7 +19,7 @@ fd00::2     w2
   ]);
 });
 
-test('a list with roles is a table', () => {
+test('treats a list with roles as a table', () => {
   expect(told('192.0.2.11 m1 master\n192.0.2.21 w1 worker')).toEqual([
     'table',
     'm1 master address=192.0.2.11',

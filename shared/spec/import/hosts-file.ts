@@ -5,7 +5,7 @@ import { left, type SkippedItem } from './left.ts';
 
 const ipv4 = /^\d{1,3}(\.\d{1,3}){3}$/;
 const ipv6 = /^[\da-f]*:[\da-f:.%\w]*$/i;
-const name = /^(?=[\d-]*[a-z])\w[\w.-]*$/i;
+const namePattern = /^(?=[\d-]*[a-z])\w[\w.-]*$/i;
 
 interface Line {
   readonly at: string;
@@ -13,25 +13,25 @@ interface Line {
   readonly names: readonly string[];
 }
 
-/** The lines with an address, and the others, such as the command above them; undefined if the lines are no hosts. */
-function linesOf(text: string): { readonly hosts: readonly Line[]; readonly others: readonly Line[] } | undefined {
+/** Splits the text into host lines and others, such as the command above them; undefined if it is not a hosts file. */
+function parseLines(text: string): { readonly hosts: readonly Line[]; readonly others: readonly Line[] } | undefined {
   const lines = text.split(/\r\n?|\n/).flatMap((line, i): Line[] => {
     const [address = '', ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
     return address === '' ? [] : [{ at: String(i + 1), address, names }];
   });
   const isHost = ({ address }: Line) => ipv4.test(address) || ipv6.test(address);
   // several lines with one address are one host
-  const named = new Map<string, { readonly at: string; readonly names: Set<string> }>();
+  const byAddress = new Map<string, { readonly at: string; readonly names: Set<string> }>();
   for (const { at, address, names } of lines.filter(isHost)) {
-    const host = named.get(address) ?? { at, names: new Set() };
+    const host = byAddress.get(address) ?? { at, names: new Set() };
     names.forEach((one) => host.names.add(one));
-    named.set(address, host);
+    byAddress.set(address, host);
   }
-  const hosts = [...named].map(([address, { at, names }]): Line => ({ at, address, names: [...names] }));
+  const hosts = [...byAddress].map(([address, { at, names }]): Line => ({ at, address, names: [...names] }));
   // a name has one address; a word in several lines is a user or a password
   const names = hosts.filter((line) => !isLoopback(line)).flatMap((line) => [...new Set(line.names)]);
   const areUnique = new Set(names).size === names.length || hosts.some(isLoopback);
-  const areNames = names.every((one) => name.test(one) && one !== 'root') && areUnique;
+  const areNames = names.every((one) => namePattern.test(one) && one !== 'root') && areUnique;
   return areNames && hosts.every((line) => line.names.length > 0)
     ? { hosts, others: lines.filter((line) => !isHost(line)) }
     : undefined;
@@ -39,31 +39,31 @@ function linesOf(text: string): { readonly hosts: readonly Line[]; readonly othe
 
 const isLoopback = ({ address, names }: Line): boolean =>
   /^(127\.|0\.0\.0\.0$|::1$)/.test(address) || names.some((one) => /^(localhost|ip6-\w+)$/.test(one));
-/** The short name of a host that has its full one too: `m1.example.com m1`. */
-const shortNameOf = ({ names }: Line): string | undefined =>
+/** Finds the short name of a host that also has its FQDN: `m1.example.com m1`. */
+const findShortName = ({ names }: Line): string | undefined =>
   names.find((short) => !short.includes('.') && names.some((full) => full.startsWith(`${short}.`)));
 
 /** /etc/hosts: an address, the host's name and its aliases. A similar list that contains roles is a table. */
 export const hostsFile: TextFormat = {
   kind: 'hosts-file',
   recognises: (text) => {
-    const lines = linesOf(text)?.hosts ?? [];
-    return lines.some(isLoopback) || lines.some((line) => shortNameOf(line) !== undefined);
+    const lines = parseLines(text)?.hosts ?? [];
+    return lines.some(isLoopback) || lines.some((line) => findShortName(line) !== undefined);
   },
   read: (text) => {
-    const lines = linesOf(text);
-    const notes: SkippedItem[] = (lines?.others ?? []).map(({ at }) => left('line', at, 'not-understood'));
+    const lines = parseLines(text);
+    const skipped: SkippedItem[] = (lines?.others ?? []).map(({ at }) => left('line', at, 'not-understood'));
     const hosts = (lines?.hosts ?? []).flatMap((line): FoundHost[] => {
       const { address, names } = line;
-      const own = shortNameOf(line) ?? names.find((one) => !one.includes('.')) ?? names[0] ?? '';
+      const nodeName = findShortName(line) ?? names.find((one) => !one.includes('.')) ?? names[0] ?? '';
       const why = isLoopback(line) ? 'loopback' : ipv6.test(address) ? 'ipv6' : undefined;
       if (why === undefined) {
-        notes.push(...names.filter((one) => one !== own).map((one) => left('host', one, 'alias')));
-        return [{ name: own, address }];
+        skipped.push(...names.filter((one) => one !== nodeName).map((one) => left('host', one, 'alias')));
+        return [{ name: nodeName, address }];
       }
-      notes.push(left('host', `${names[0] ?? ''} (${address})`, why));
+      skipped.push(left('host', `${names[0] ?? ''} (${address})`, why));
       return [];
     });
-    return { hosts: hosts.slice(0, limits.nodes + 1), left: notes, problems: [] };
+    return { hosts: hosts.slice(0, limits.nodes + 1), left: skipped, problems: [] };
   },
 };

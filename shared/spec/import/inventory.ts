@@ -12,18 +12,18 @@ export interface Group {
 }
 
 /** A host with its variables. Each variable has the group that set it, because some only count there. */
-interface Listed {
+interface InventoryEntry {
   readonly at: string;
   readonly given: { readonly group: string; readonly name: string; readonly value: unknown }[];
 }
 
 /** The groups that contain every host. */
-const general = new Set(['all', 'ungrouped']);
+const catchAllGroups = new Set(['all', 'ungrouped']);
 
 /** Hosts in groups, and the roles that the groups stand for: Ansible's inventories, and similar files of installers. */
 export class Inventory {
   readonly groups = new Map<string, Group>();
-  readonly hosts = new Map<string, Listed>();
+  readonly hosts = new Map<string, InventoryEntry>();
 
   group(name: string): Group {
     const group = this.groups.get(name) ?? { hosts: new Set(), children: new Set(), variables: new Map() };
@@ -38,12 +38,12 @@ export class Inventory {
     for (const [variable, value] of variables) host.given.push({ group, name: variable, value });
   }
 
-  /** Whether another host may be added. */
+  /** Whether the node limit is exceeded, so that no more hosts may be added. */
   get full(): boolean {
     return this.hosts.size > limits.nodes;
   }
 
-  /** A group and all groups below it. Groups in a circle are visited once. */
+  /** A group and its descendants. Groups in a cycle are visited once. */
   private withBelow(name: string): Set<string> {
     // a set grows while it is walked, and has each group once
     const all = new Set([name]);
@@ -58,58 +58,60 @@ export class Inventory {
 
   /** The roles that a group's name stands for; empty if it names none. `server` means a master only if there are agents too. */
   dutiesOfGroup(name: string): ReadonlySet<NodeRole> {
-    if (general.has(name) || (/^servers?$/i.test(name) && !this.hasAgents)) return new Set();
+    if (catchAllGroups.has(name) || (/^servers?$/i.test(name) && !this.hasAgents)) return new Set();
     return nodeRolesOf(name) ?? new Set();
   }
 
   /** Whether a group or one below it names a role in the cluster. */
   isOfCluster(name: string): boolean {
-    return [...this.withBelow(name)].some((group) => general.has(group) || nodeRolesOf(group) !== undefined);
+    return [...this.withBelow(name)].some((group) => catchAllGroups.has(group) || nodeRolesOf(group) !== undefined);
   }
 
-  /** Whether a group such as `nodes` stands above masters and workers, so it says nothing about a single host. */
-  private isEveryNode(name: string, named: ReadonlyMap<string, ReadonlySet<NodeRole>>): boolean {
+  /** Whether a generic group such as `nodes` contains both masters and workers, so that it assigns no role. */
+  private isEveryNode(name: string, rolesByGroup: ReadonlyMap<string, ReadonlySet<NodeRole>>): boolean {
     if (!isVague(name)) return false;
     const below = [...this.withBelow(name)].filter((group) => group !== name);
-    return rolesIn(new Set(below.flatMap((group) => [...(named.get(group) ?? [])]))) === 'both';
+    return rolesIn(new Set(below.flatMap((group) => [...(rolesByGroup.get(group) ?? [])]))) === 'both';
   }
 
   private get hasAgents(): boolean {
     return [...this.groups.keys()].some((name) => /agent|worker|k3s|rke/i.test(name));
   }
 
-  /** Sorts the hosts into nodes and bastions, and lists why the others are neither. */
+  /** Classifies the hosts as nodes and bastions, and lists why the others are neither. */
   sorted(): Sorted & { readonly assumed: ReadonlyMap<string, Assumption> } {
-    const duties = new Map<string, Set<NodeRole>>([...this.hosts.keys()].map((name) => [name, new Set()]));
-    const unknown: string[] = [];
-    const named = new Map([...this.groups.keys()].map((name) => [name, this.dutiesOfGroup(name)] as const));
-    const areMastersNamed = [...named].some(([name, own]) => own.has('master') && !isVague(name));
-    const areHostsNamed = !areMastersNamed && [...this.hosts.keys()].some(isMasterByName);
+    const rolesByHost = new Map<string, Set<NodeRole>>([...this.hosts.keys()].map((name) => [name, new Set()]));
+    const unknownGroups: string[] = [];
+    const rolesByGroup = new Map([...this.groups.keys()].map((name) => [name, this.dutiesOfGroup(name)] as const));
+    const hasMasterGroup = [...rolesByGroup].some(([name, assigned]) => assigned.has('master') && !isVague(name));
+    const hasMasterHostName = !hasMasterGroup && [...this.hosts.keys()].some(isMasterByName);
     const assumed = new Map<string, Assumption>();
     const masters = new Set(
-      [...named].flatMap(([name, own]) => (own.has('master') && saysMaster(name) ? [...this.membersOf(name)] : [])),
+      [...rolesByGroup].flatMap(([name, assigned]) =>
+        assigned.has('master') && saysMaster(name) ? [...this.membersOf(name)] : [],
+      ),
     );
-    for (const [name, said] of named) {
-      const own = this.isEveryNode(name, named) ? new Set<NodeRole>() : said;
-      // if there are only `nodes`, their own names tell which of them are masters
-      const isByName = areHostsNamed && isVague(name) && rolesIn(own) !== undefined;
+    for (const [name, groupRoles] of rolesByGroup) {
+      const assigned = this.isEveryNode(name, rolesByGroup) ? new Set<NodeRole>() : groupRoles;
+      // if the only group is a generic one such as `nodes`, host names decide which hosts are masters
+      const isByName = hasMasterHostName && isVague(name) && rolesIn(assigned) !== undefined;
       const members = this.membersOf(name);
       for (const host of members) {
-        const meant = isByName ? new Set<NodeRole>([isMasterByName(host) ? 'master' : 'worker']) : own;
+        const hostRoles = isByName ? new Set<NodeRole>([isMasterByName(host) ? 'master' : 'worker']) : assigned;
         if (isByName) assumed.set(host, 'role-from-name');
         else if (masters.size > 0 && !masters.has(host) && isControlNode(name)) assumed.set(host, 'control-node');
-        meant.forEach((duty) => duties.get(host)?.add(duty));
+        hostRoles.forEach((role) => rolesByHost.get(host)?.add(role));
       }
-      if (own.size === 0 && members.size > 0 && !general.has(name)) unknown.push(name);
+      if (assigned.size === 0 && members.size > 0 && !catchAllGroups.has(name)) unknownGroups.push(name);
     }
-    const sorted = sortedBy(duties);
+    const classified = sortedBy(rolesByHost);
     const missing = [...this.groups.values()].flatMap(({ hosts }) => [...hosts]).filter((host) => !this.hosts.has(host));
     return {
-      ...sorted,
+      ...classified,
       assumed,
       left: [
-        ...sorted.left,
-        ...(sorted.areRolesKnown ? [] : unknown.map((name) => left('group', name, 'no-roles'))),
+        ...classified.left,
+        ...(classified.areRolesKnown ? [] : unknownGroups.map((name) => left('group', name, 'no-roles'))),
         ...missing.map((host) => left('host', host, 'not-listed')),
       ],
     };
@@ -124,24 +126,25 @@ export interface Sorted {
   readonly left: readonly SkippedItem[];
 }
 
-const others = ['etcd', 'registry', 'vip', 'balancer', 'storage', 'deployer'] as const satisfies readonly (NodeRole & Reason)[];
+const nonNodeRoles = ['etcd', 'registry', 'vip', 'balancer', 'storage', 'deployer'] as const satisfies readonly (NodeRole &
+  Reason)[];
 
-/** Sorts hosts by their duties. If no host is a master or a worker, all hosts without another duty are nodes. */
-export function sortedBy(duties: ReadonlyMap<string, ReadonlySet<NodeRole>>): Sorted {
-  const areRolesKnown = [...duties.values()].some((own) => rolesIn(own) !== undefined);
+/** Classifies hosts by their roles. If no host is a master or a worker, all hosts without another role are nodes. */
+export function sortedBy(rolesByHost: ReadonlyMap<string, ReadonlySet<NodeRole>>): Sorted {
+  const areRolesKnown = [...rolesByHost.values()].some((assigned) => rolesIn(assigned) !== undefined);
   const nodes = new Map<string, Roles | undefined>();
   const bastions: string[] = [];
-  const untaken: SkippedItem[] = [];
-  for (const [name, own] of duties) {
-    const roles = rolesIn(own);
-    const other = others.find((duty) => own.has(duty));
+  const skipped: SkippedItem[] = [];
+  for (const [name, assigned] of rolesByHost) {
+    const roles = rolesIn(assigned);
+    const other = nonNodeRoles.find((role) => assigned.has(role));
     if (roles !== undefined) {
       nodes.set(name, roles);
-      if (own.has('etcd') && !own.has('master')) untaken.push(left('host', name, 'etcd'));
-    } else if (own.has('bastion')) bastions.push(name);
-    else if (other !== undefined) untaken.push(left('host', name, other));
-    else if (areRolesKnown) untaken.push(left('host', name, 'no-role'));
+      if (assigned.has('etcd') && !assigned.has('master')) skipped.push(left('host', name, 'etcd'));
+    } else if (assigned.has('bastion')) bastions.push(name);
+    else if (other !== undefined) skipped.push(left('host', name, other));
+    else if (areRolesKnown) skipped.push(left('host', name, 'no-role'));
     else nodes.set(name, undefined);
   }
-  return { nodes, bastions, areRolesKnown, left: untaken };
+  return { nodes, bastions, areRolesKnown, left: skipped };
 }

@@ -1,7 +1,7 @@
 import type { Words } from '../../model/language.ts';
 import type { ProblemCode } from '../../problems/problem.ts';
 
-/** The reasons why something in a list was not imported, or not unchanged. */
+/** The reasons why an item of a list was skipped or changed on import. */
 export const reasons = {
   unused: { en: 'not read', zh: '未读取' },
   unsupported: { en: 'Barque does not support this value: its default is used', zh: 'Barque 不支持该取值：使用默认值' },
@@ -21,12 +21,12 @@ export const reasons = {
   encrypted: { en: 'encrypted by Ansible: type it in', zh: '已由 Ansible 加密：请手动输入' },
   computed: { en: 'filled in by a template or a variable: type it in', zh: '由模板或变量填充：请手动输入' },
   'key-file': {
-    en: 'a file elsewhere: put its content in as the key of the login',
+    en: 'a separate file: enter its content as the private key',
     zh: '私钥在单独的文件中：请将其内容填入登录私钥',
   },
-  'other-value': { en: 'another setting was taken that says something else', zh: '已采用另一项内容不同的设置' },
-  'other-login': { en: 'the login has a key, which was taken', zh: '已采用私钥登录' },
-  root: { en: 'not needed: who logs in is root', zh: '无需使用：登录用户已是 root' },
+  'other-value': { en: 'conflicts with another setting, which was used', zh: '已采用另一项内容不同的设置' },
+  'other-login': { en: 'the private key of the login is used instead', zh: '已采用私钥登录' },
+  root: { en: 'not needed: the login user is root', zh: '无需使用：登录用户已是 root' },
   'other-group': { en: 'set for a group that has nothing to do with the cluster', zh: '属于与集群无关的分组' },
   'no-role': { en: 'in no group of masters or workers', zh: '不在 master 或 worker 分组中' },
   'no-roles': {
@@ -41,30 +41,30 @@ export const reasons = {
   deployer: { en: 'the deployment machine, not a node', zh: '部署机，不是节点' },
   'jump-host': { en: 'named like a bastion, so not a node', zh: '名称表明是堡垒机，不是节点' },
   storage: { en: 'a storage server, not a node', zh: '存储服务器，不是节点' },
-  bastion: { en: 'another bastion was taken', zh: '已采用另一台堡垒机' },
+  bastion: { en: 'another bastion is used', zh: '已采用另一台堡垒机' },
   direct: {
     en: 'reached without the bastion in the list; Barque reaches all nodes through it',
     zh: '清单中不经过堡垒机；Barque 通过它连接所有节点',
   },
-  alias: { en: 'another name of a host that was taken', zh: '已采用主机的其他名称' },
-  'other-address': { en: 'another address of a host that was taken', zh: '已采用主机的其他地址' },
-  heading: { en: 'stands above the titles of the columns', zh: '位于列标题上方' },
+  alias: { en: 'an alias of an imported host', zh: '已采用主机的其他名称' },
+  'other-address': { en: 'another address of an imported host', zh: '已采用主机的其他地址' },
+  heading: { en: 'above the header row', zh: '位于列标题上方' },
   'not-listed': { en: 'named in a group, but not among the hosts', zh: '分组中提到，但不在主机列表中' },
-  loopback: { en: 'means every host itself', zh: '指主机自身' },
+  loopback: { en: 'a loopback address', zh: '指主机自身' },
   ipv6: { en: 'IPv6: Barque uses IPv4', zh: 'IPv6：Barque 使用 IPv4' },
-  pattern: { en: 'stands for many hosts', zh: '代表多台主机' },
+  pattern: { en: 'a pattern for several hosts', zh: '代表多台主机' },
   'node-address': {
     en: 'the address of a node: the endpoint needs one that is free',
     zh: '这是节点的地址：端点需要一个空闲地址',
   },
-  version: { en: 'not a whole version such as 1.34.4', zh: '不是完整版本号（如 1.34.4）' },
+  version: { en: 'not a full version such as 1.34.4', zh: '不是完整版本号（如 1.34.4）' },
   document: { en: 'another document in the same file', zh: '同一文件中的其他文档' },
   sheet: { en: 'the nodes are in another sheet', zh: '节点在另一张工作表中' },
   'not-understood': { en: 'not understood; not shown, as it may be a secret', zh: '无法识别；可能含有机密，故不显示' },
 } as const satisfies Record<string, Words>;
 export type Reason = keyof typeof reasons;
 
-/** What kind of thing was left out; the word stands before its name. */
+/** The kinds of skipped items; the label is shown before the item's name. */
 export const subjects = {
   host: { en: 'host', zh: '主机' },
   group: { en: 'group', zh: '分组' },
@@ -91,16 +91,16 @@ const codes: Partial<Record<Reason, ProblemCode>> = {
   computed: 'import.encrypted',
 };
 
-/** The problem code of what was left out, if it has one. It is no problem of the import, which a problem would stop. */
+/** The problem code for a skipped item, if it has one. It is not reported as a problem, which would stop the import. */
 export const codeOfLeft = ({ what, why }: SkippedItem): ProblemCode | undefined =>
   what === 'column' && why === 'unused' ? 'import.column-unknown' : codes[why];
 
 /** The maximum length of a name. */
-const longest = 120;
+const maxNameLength = 120;
 
 export const left = (what: SkippedItem['what'], name: string, why: Reason): SkippedItem => ({
   what,
-  name: name.slice(0, longest),
+  name: name.slice(0, maxNameLength),
   why,
 });
 

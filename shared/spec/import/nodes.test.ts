@@ -7,9 +7,9 @@ import { explain } from '../../problems/problem.ts';
 import { foreignKind, importText } from './nodes.ts';
 import { isMap } from './yaml.ts';
 
-test('rows without a name get a free one', () => {
-  const taken = { ...emptyNode('n4'), name: 'worker01', address: '10.0.0.1' };
-  const { nodes } = importText('10.0.0.11 master\n10.0.0.21', [taken]);
+test('generates unused names for rows without a name', () => {
+  const existing = { ...emptyNode('n4'), name: 'worker01', address: '10.0.0.1' };
+  const { nodes } = importText('10.0.0.11 master\n10.0.0.21', [existing]);
   expect(nodes.map(({ key, name }) => [key, name])).toEqual([
     ['n5', 'master01'],
     ['n6', 'worker02'],
@@ -27,7 +27,7 @@ test.each([
   ['apiVersion: barque/v1\nkind: [Cluster', undefined],
   ['network:\n', undefined],
   ['# nothing', undefined],
-])('the kind of file of %j, where a spec was expected', (text, kind) => {
+])('detects the format of %j when it is given as a spec', (text, kind) => {
   expect(foreignKind(text)).toBe(kind);
 });
 
@@ -44,23 +44,23 @@ const documents = [
 ];
 
 /** All maps within a value. */
-const mapsIn = (value: unknown): object[] => [
+const nestedMaps = (value: unknown): object[] => [
   ...(isMap(value) ? [value] : []),
-  ...(typeof value === 'object' && value !== null ? Object.values(value).flatMap(mapsIn) : []),
+  ...(typeof value === 'object' && value !== null ? Object.values(value).flatMap(nestedMaps) : []),
 ];
 
 /** The path of the map with that number, as it is shown. */
-function path(document: unknown, at: number): string {
+function mapPath(document: unknown, index: number): string {
   const paths = (value: unknown, to: string): string[] => [
     ...(isMap(value) ? [to] : []),
-    ...(isMap(value) ? Object.entries(value).flatMap(([key, inside]) => paths(inside, to === '' ? key : `${to}.${key}`)) : []),
-    ...(Array.isArray(value) ? value.flatMap((inside: unknown) => paths(inside, `${to}[]`)) : []),
+    ...(isMap(value) ? Object.entries(value).flatMap(([key, child]) => paths(child, to === '' ? key : `${to}.${key}`)) : []),
+    ...(Array.isArray(value) ? value.flatMap((child: unknown) => paths(child, `${to}[]`)) : []),
   ];
-  return paths(document, '')[at] ?? '';
+  return paths(document, '')[index] ?? '';
 }
 
 describe('any imported text', () => {
-  const bits = fc.constantFrom(
+  const fragments = fc.constantFrom(
     ...[
       '\n',
       '\t',
@@ -111,17 +111,17 @@ describe('any imported text', () => {
   );
   const text = fc.oneof(
     fc.string({ maxLength: 200 }),
-    fc.array(fc.oneof(bits, fc.string({ maxLength: 4 })), { maxLength: 60 }).map((all) => all.join('')),
+    fc.array(fc.oneof(fragments, fc.string({ maxLength: 4 })), { maxLength: 60 }).map((all) => all.join('')),
   );
 
   test('gives valid rows, the secrets that they need, and problems that are explained in both languages', () => {
     fc.assert(
-      fc.property(text, (given) => {
-        const { nodes, access, bastion, secrets, settings, left, problems } = importText(given);
-        const made = { ...emptyDraft('x'), ...(access && { access }), ...(bastion && { bastion }), nodes: [...nodes] };
-        expect(draft.safeParse(made).success).toBe(true);
+      fc.property(text, (input) => {
+        const { nodes, access, bastion, secrets, settings, left, problems } = importText(input);
+        const importedDraft = { ...emptyDraft('x'), ...(access && { access }), ...(bastion && { bastion }), nodes: [...nodes] };
+        expect(draft.safeParse(importedDraft).success).toBe(true);
         expect(new Set(nodes.map(({ key }) => key)).size).toBe(nodes.length);
-        const needed = new Set(secretNames(made).map(({ name }) => name));
+        const needed = new Set(secretNames(importedDraft).map(({ name }) => name));
         if (nodes.some((n) => !n.access)) for (const { name } of secrets) expect(needed).toContain(name);
         expect(nodes.length + settings.length + left.length + problems.length).toBeGreaterThan(0);
         for (const p of problems) for (const language of ['en', 'zh'] as const) expect(explain(p, language).what).not.toBe('');
@@ -130,27 +130,27 @@ describe('any imported text', () => {
     );
   });
 
-  test.each(documents)('an unknown setting is listed by name, wherever it is: %s', (given) => {
-    const count = mapsIn(load(given)).length;
-    for (let at = 0; at < count; at++) {
-      const document = load(given);
-      Object.assign(mapsIn(document)[at] ?? {}, { something: 'left-over' });
+  test.each(documents)('an unknown setting is listed by name, wherever it is: %s', (input) => {
+    const count = nestedMaps(load(input)).length;
+    for (let index = 0; index < count; index++) {
+      const document = load(input);
+      Object.assign(nestedMaps(document)[index] ?? {}, { something: 'left-over' });
       const imported = importText(dump(document));
-      const said = JSON.stringify([imported.nodes, imported.settings]);
-      const place = path(document, at);
+      const importedText = JSON.stringify([imported.nodes, imported.settings]);
+      const location = mapPath(document, index);
       // alone, with its map, or among names chosen by users; labels may have any name
-      const isTold = imported.left.some(
-        ({ name }) => /something|left-over/.test(name) || place.startsWith(name) || name === `${place}.*`,
+      const isListed = imported.left.some(
+        ({ name }) => /something|left-over/.test(name) || location.startsWith(name) || name === `${location}.*`,
       );
-      expect(isTold || said.includes('something'), `${place}: ${JSON.stringify(imported.left)}`).toBe(true);
+      expect(isListed || importedText.includes('something'), `${location}: ${JSON.stringify(imported.left)}`).toBe(true);
     }
   });
 
-  test.each(documents)('no secret is in a row, a setting or a message: %s', (given) => {
-    expect(JSON.stringify({ ...importText(given), secrets: [] })).not.toContain('hunter2');
+  test.each(documents)('no secret is in a row, a setting or a message: %s', (input) => {
+    expect(JSON.stringify({ ...importText(input), secrets: [] })).not.toContain('hunter2');
   });
 
-  test('a huge list is limited', () => {
+  test('a huge list is cut off at the limits', () => {
     expect(importText('n 10.0.0.1\n'.repeat(5001)).problems.map(({ code }) => code)).toContain('import.too-large');
     expect(importText('x'.repeat(3_000_000)).problems.map(({ code }) => code)).toEqual(['import.too-large']);
     expect(importText('a[1-999]b[1-999]c[1-999] 10.0.0.1').nodes.length).toBeLessThanOrEqual(1);

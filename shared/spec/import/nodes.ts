@@ -5,6 +5,7 @@ import { problem, type Problem } from '../../problems/problem.ts';
 import { withPlainSpaces } from '../../model/text/pasted.ts';
 import type { Read } from './format.ts';
 import { documentFormats, textFormats } from './formats.ts';
+import type { ImportResult } from './found.ts';
 import { left } from './left.ts';
 import { importedFrom, type FoundSecret, type Imported } from './rows.ts';
 import type { Row } from './table/row.ts';
@@ -14,27 +15,27 @@ import { isMap, readDocuments, textOf, under } from './yaml.ts';
 
 /**
  * Reads a list of nodes in any format of `formats.ts`. Never throws: what cannot be read is reported.
- * @param taken rows that are in the table already
+ * @param existingRows rows that are in the table already
  */
-export function importText(text: string, taken: readonly NodeDraft[] = []): Imported {
+export function importText(text: string, existingRows: readonly NodeDraft[] = []): Imported {
   if (text.length > limits.listCharacters)
     return refused(undefined, problem('import.too-large', { size: text.length, limit: limits.listCharacters, what: 'text' }));
-  const plain = asPasted(text);
-  const documents = documentsIn(plain);
+  const cleaned = stripPasteArtifacts(text);
+  const documents = parseDocuments(cleaned);
   if ('problem' in documents) return refused(undefined, documents.problem);
-  const { kind, read } = documents.all.length > 0 ? readAll(documents.all) : readOne(plain);
+  const { kind, read } = documents.all.length > 0 ? readEachDocument(documents.all) : readText(cleaned);
   if (read === undefined) return refused(kind);
-  const imported = importedFrom(read.kind ?? kind, read, taken);
+  const imported = importedFrom(read.kind ?? kind, read, existingRows);
   // characters that were replaced while decoding cannot be recovered
-  const lost = plain.includes('\uFFFD') ? [problem('import.encoding', {})] : [];
-  return { ...withoutPastedSecrets(imported, text), problems: [...lost, ...imported.problems] };
+  const encodingProblems = cleaned.includes('\uFFFD') ? [problem('import.encoding', {})] : [];
+  return { ...withoutPastedSecrets(imported, text), problems: [...encodingProblems, ...imported.problems] };
 }
 
 /** The problem of a file that is not read because of its size in bytes. */
 export const listTooLarge = (size: number): Problem =>
   problem('import.too-large', { size, limit: limits.fileBytes, what: 'file' });
 
-/** Leaves out the passwords that pasting may have changed, or that `asPasted` has: a wrong one may lock the account. */
+/** Drops the passwords that pasting or `stripPasteArtifacts` may have changed: a wrong one may lock the account. */
 function withoutPastedSecrets(imported: Imported, text: string): Imported {
   const isChanged = ({ value }: FoundSecret): boolean =>
     !value.includes('-----BEGIN ') &&
@@ -56,17 +57,17 @@ export interface WorkbookSheet {
 }
 
 /** Reads the nodes of a workbook, from the sheet with most addresses. The others may be a cover, or explain the columns. */
-export function importWorkbook(sheets: readonly WorkbookSheet[], taken: readonly NodeDraft[] = []): Imported {
+export function importWorkbook(sheets: readonly WorkbookSheet[], existingRows: readonly NodeDraft[] = []): Imported {
   const read = sheets.map(({ name, rows }) => ({
     name,
     isBlank: rows.length === 0,
-    found: hostsOfTable(rows.map((cells, row): Row => ({ cells, at: (column) => `${letters(column)}${row + 1}` }))),
+    found: hostsOfTable(rows.map((cells, row): Row => ({ cells, at: (column) => `${columnLetters(column)}${row + 1}` }))),
   }));
-  const addressed = ({ found }: (typeof read)[number]) => found.hosts.filter(({ address }) => address).length;
-  const [chosen] = read.toSorted((a, b) => addressed(b) - addressed(a) || b.found.hosts.length - a.found.hosts.length);
+  const countAddresses = ({ found }: (typeof read)[number]) => found.hosts.filter(({ address }) => address).length;
+  const [chosen] = read.toSorted((a, b) => countAddresses(b) - countAddresses(a) || b.found.hosts.length - a.found.hosts.length);
   const others = read.filter((one) => one !== chosen && !one.isBlank).map(({ name }) => left('sheet', name, 'sheet'));
-  const found = chosen?.found ?? { hosts: [], left: [], problems: [] };
-  return importedFrom('workbook', { ...found, left: [...found.left, ...others] }, taken);
+  const found: ImportResult = chosen?.found ?? { hosts: [], left: [], problems: [] };
+  return importedFrom('workbook', { ...found, left: [...found.left, ...others] }, existingRows);
 }
 
 /** The result for a file of a known kind that contains no nodes. */
@@ -77,12 +78,12 @@ export function refused(
   return { kind, nodes: [], secrets: [], settings: [], assumed: [], left: [], problems: [why] };
 }
 
-/** The kind of a text that is not a spec of Barque; undefined if unknown. */
+/** Detects the format of a text that is not a Barque spec; undefined if unknown. */
 export function foreignKind(text: string): FileKind | undefined {
-  const plain = asPasted(text);
-  const documents = documentsIn(plain);
+  const cleaned = stripPasteArtifacts(text);
+  const documents = parseDocuments(cleaned);
   if ('problem' in documents) return undefined;
-  const { kind, read } = documents.all.length > 0 ? readAll(documents.all) : readOne(plain);
+  const { kind, read } = documents.all.length > 0 ? readEachDocument(documents.all) : readText(cleaned);
   const known = read?.kind ?? kind;
   return known === 'barque' || known === 'document' || known === 'table' ? undefined : known;
 }
@@ -91,26 +92,26 @@ export function foreignKind(text: string): FileKind | undefined {
  * Removes what chats, web pages and Excel add to a text: byte-order mark, code fences, odd spaces, invisible characters, a terminal's colours, `sep=;`. Line numbers
  * stay the same.
  */
-const asPasted = (text: string): string =>
+const stripPasteArtifacts = (text: string): string =>
   withPlainSpaces(text)
     .replace(/\p{Cc}\[[\d;]{0,20}m/gu, (code) => (code.startsWith('\u001b') ? '' : code))
     .replace(/^sep=.$/im, '')
     .replace(/^[ \t]*(```|~~~)[\w-]*[ \t]*$/gm, '');
 
 /** The YAML or JSON documents of a text; none if it is neither. */
-function documentsIn(text: string): { readonly all: readonly unknown[] } | { readonly problem: Problem } {
+function parseDocuments(text: string): { readonly all: readonly unknown[] } | { readonly problem: Problem } {
   const lines = text.split(/\r\n?|\n/, 400).filter((line) => !/^\s*(#.*)?$/.test(line));
-  const isAlike = (line: string) => /^\s*(---|-\s|["']?[^\s:#=,;]+["']?\s*:(\s|$)|[{}]|[[\]],?\s*$)/.test(line);
-  const isMostlyAlike = lines.filter(isAlike).length * 2 >= lines.length;
+  const looksLikeYaml = (line: string) => /^\s*(---|-\s|["']?[^\s:#=,;]+["']?\s*:(\s|$)|[{}]|[[\]],?\s*$)/.test(line);
+  const isMostlyYaml = lines.filter(looksLikeYaml).length * 2 >= lines.length;
   const [first] = lines;
-  if (first === undefined || !(isMostlyAlike || isAlike(first))) return { all: [] };
+  if (first === undefined || !(isMostlyYaml || looksLikeYaml(first))) return { all: [] };
   const read = readDocuments(text);
   // `m1: 192.0.2.11` is a list of hosts, one a line
   if ('documents' in read && read.documents.length === 1 && isListOfHosts(read.documents[0])) return { all: [] };
-  // most lines of a document may be a key or a long list; but `Nodes:` may also stand above a table
-  if ('documents' in read) return { all: read.documents.some(isMostlyAlike ? isStructured : isNested) ? read.documents : [] };
-  // `masters:` may stand above each part of a table
-  if (!isMostlyAlike || /^\s*\d{1,3}(\.\d{1,3}){3}\s+\w/m.test(text)) return { all: [] };
+  // most lines of a document may be a key or a long list; but `Nodes:` may also be the heading of a table
+  if ('documents' in read) return { all: read.documents.some(isMostlyYaml ? isStructured : isNested) ? read.documents : [] };
+  // `masters:` may be the heading of each section of a table
+  if (!isMostlyYaml || /^\s*\d{1,3}(\.\d{1,3}){3}\s+\w/m.test(text)) return { all: [] };
   return { problem: isTemplate(text) ? problem('import.refused', { kind: 'template' }) : read.problem };
 }
 
@@ -124,13 +125,13 @@ interface Recognised {
   readonly read?: Read | undefined;
 }
 
-function readOne(text: string): Recognised {
+function readText(text: string): Recognised {
   const format = textFormats.find(({ recognises }) => recognises(text));
   return { kind: format?.kind ?? 'table', read: format?.read?.(text) };
 }
 
 /** Reads every usable document, and lists the others. */
-function readAll(documents: readonly unknown[]): Recognised {
+function readEachDocument(documents: readonly unknown[]): Recognised {
   const all = documents.map((document) => {
     const format = documentFormats.find(({ recognises }) => recognises(document));
     return { document, kind: format?.kind ?? 'document', read: format?.read?.(document) };
@@ -147,18 +148,18 @@ function readAll(documents: readonly unknown[]): Recognised {
       settings: usable.flatMap(({ settings = [] }) => settings),
       left: [
         ...usable.flatMap((one) => one.left),
-        ...others.map(({ document }) => left('document', nameOf(document), 'document')),
+        ...others.map(({ document }) => left('document', documentName(document), 'document')),
       ],
       problems: usable.flatMap(({ problems }) => problems),
     },
   };
 }
 
-const nameOf = (document: unknown): string =>
+const documentName = (document: unknown): string =>
   [textOf(under(document, 'kind')), textOf(under(document, 'metadata', 'name'))].filter(Boolean).join(' ') || '---';
 
 /** The name of a column in a spreadsheet: A, B, ... Z, AA. */
-function letters(column: number): string {
+function columnLetters(column: number): string {
   const last = String.fromCharCode(65 + (column % 26));
-  return column < 26 ? last : letters(Math.floor(column / 26) - 1) + last;
+  return column < 26 ? last : columnLetters(Math.floor(column / 26) - 1) + last;
 }

@@ -2,17 +2,17 @@ import type { FoundBastion } from './found.ts';
 import { loginOf } from './found.ts';
 
 /** Parses `user@host:port` as in ssh's -J and ProxyJump. Of several hops, the last one reaches the hosts. */
-export function hopOf(typed: string): FoundBastion | undefined {
-  const last = typed.split(',').at(-1)?.trim() ?? '';
+export function hopOf(text: string): FoundBastion | undefined {
+  const last = text.split(',').at(-1)?.trim() ?? '';
   const [, user, address, port] = /^(?:ssh:\/\/)?(?:(?:%r|([^@\s]+))@)?([^\s:@%]+)(?::(\d+))?$/.exec(last) ?? [];
   return address === undefined || address.toLowerCase() === 'none' ? undefined : { address, port, ...loginOf({ user }) };
 }
 
-/** The host in a ProxyCommand that uses `ssh -W`. */
-export function hopOfCommand(typed: string): FoundBastion | undefined {
+/** Parses the jump host from a ProxyCommand that uses `ssh -W`. */
+export function hopOfCommand(text: string): FoundBastion | undefined {
   // the options before ssh are those of `sshpass -p secret`
-  const command = /(?:^|[\s/])(ssh\s.*)$/s.exec(typed)?.[1] ?? '';
-  const password = /\bsshpass\s+-p\s*(["']?)(.+?)\1\s/.exec(typed)?.[2];
+  const command = /(?:^|[\s/])(ssh\s.*)$/s.exec(text)?.[1] ?? '';
+  const password = /\bsshpass\s+-p\s*(["']?)(.+?)\1\s/.exec(text)?.[2];
   if (!/\s-W|\bnc\b|netcat/.test(command)) return undefined;
   const option = (letter: string): string | undefined => new RegExp(`\\s-${letter}\\s*["']?([^\\s"']+)`).exec(command)?.[1];
   // the words that remain without the options and their values
@@ -26,7 +26,7 @@ export function hopOfCommand(typed: string): FoundBastion | undefined {
   return hop && { ...hop, port: option('p') ?? hop.port, ...loginOf({ user, password, keyFile: option('i') }) };
 }
 
-/** The bastion in arguments of ssh, such as Ansible's `ansible_ssh_common_args`. */
+/** Parses the jump host from ssh arguments, such as Ansible's `ansible_ssh_common_args`. */
 export function hopOfArguments(args: string): FoundBastion | undefined {
   const [, , quoted, bare] = /ProxyCommand[= ]\s*(?:\\?(["'])(.+?)\\?\1(?:\s|$)|(\S.*)$)/s.exec(args) ?? [];
   const command = quoted ?? bare;

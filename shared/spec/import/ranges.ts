@@ -13,9 +13,9 @@ const toNumber = (address: string): number | undefined => {
  * Expands a range: `10.0.0.11-13`, `10.0.0.11-10.0.1.4`, `node[01-20]`, `node01~20`, `r[1-2]n[1:3]`, or several of them separated by commas.
  * Text without a range stays as it is. Leading zeros are kept. `limit` is the largest number of results.
  */
-export function expand(typed: string, limit: number): Expanded {
+export function expand(input: string, limit: number): Expanded {
   const all: string[] = [];
-  for (const piece of plain(typed).split(/[,;]/)) {
+  for (const piece of plain(input).split(/[,;]/)) {
     const text = piece.trim().replace(/(?<=^[a-z][\w.-]{0,62}?)(\d{1,4}) ?~ ?(\d{1,4})$/i, '[$1-$2]');
     if (text === '') continue;
     const expanded = expandAddresses(text, limit) ?? expandBrackets(text, limit);
@@ -39,12 +39,12 @@ function expandAddresses(text: string, limit: number): Expanded | undefined {
 
 /** Expands `[01-20]`, `[01:20]` and `[a:c]`, also with a step as in Ansible (`[1:9:2]`), one after the other. */
 function expandBrackets(text: string, limit: number): Expanded {
-  const form = /^([^[\]]*)\[(\d{1,9}|[a-z]|[A-Z])\s*[-:]\s*(\d{1,9}|[a-z]|[A-Z])(?::(\d{1,3}))?\](.*)$/;
-  const [whole, before = '', from = '', to = '', by = '1', after = ''] = form.exec(text) ?? [];
-  if (whole === undefined) return /[[\]]/.test(text) ? { wrong: 'form' } : { all: [text] };
+  const pattern = /^([^[\]]*)\[(\d{1,9}|[a-z]|[A-Z])\s*[-:]\s*(\d{1,9}|[a-z]|[A-Z])(?::(\d{1,3}))?\](.*)$/;
+  const [match, before = '', from = '', to = '', stepText = '1', after = ''] = pattern.exec(text) ?? [];
+  if (match === undefined) return /[[\]]/.test(text) ? { wrong: 'form' } : { all: [text] };
   const isNumber = /\d/.test(from);
   const [first = 0, last = 0] = [from, to].map((end) => (isNumber ? Number(end) : end.charCodeAt(0)));
-  const step = Number(by);
+  const step = Number(stepText);
   if (!(last >= first) || step === 0 || isNumber !== /\d/.test(to)) return { wrong: 'form' };
   const count = Math.floor((last - first) / step) + 1;
   if (count > limit) return { wrong: 'many' };

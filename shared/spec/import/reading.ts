@@ -3,17 +3,17 @@ import type { ClusterField, FoundSetting } from './found.ts';
 import { left, type SkippedItem } from './left.ts';
 import { entriesOf, isMap } from './yaml.ts';
 
-/** What was read from a document: the keys of each map and list. */
-interface Ledger {
-  readonly taken: Map<object, Set<string>>;
+/** Tracks which keys of each map and list were read. */
+interface ReadTracker {
+  readonly readKeys: Map<object, Set<string>>;
   /** Maps whose keys are names chosen by users. */
-  readonly named: Set<object>;
+  readonly namedMaps: Set<object>;
   readonly left: SkippedItem[];
 }
 
 /**
- * A position in a parsed document. It records everything that is read through it, so `rest` can list what was not: no reader can
- * silently forget a setting.
+ * A cursor into a parsed document. It records everything that is read through it, so that the unread settings can be listed and
+ * no importer drops one unnoticed.
  */
 export class Reading {
   private constructor(
@@ -21,15 +21,15 @@ export class Reading {
     private readonly key: string,
     /** The path as people write it: `spec.hosts[].address`. */
     readonly path: string,
-    private readonly ledger: Ledger,
+    private readonly ledger: ReadTracker,
   ) {}
 
   static of(document: unknown): Reading {
-    return new Reading({ document }, 'document', '', { taken: new Map(), named: new Set(), left: [] });
+    return new Reading({ document }, 'document', '', { readKeys: new Map(), namedMaps: new Set(), left: [] });
   }
 
   at(...keys: readonly string[]): Reading {
-    return keys.reduce<Reading>((place, key) => place.child(key, place.path === '' ? key : `${place.path}.${key}`), this);
+    return keys.reduce<Reading>((cursor, key) => cursor.child(key, cursor.path === '' ? key : `${cursor.path}.${key}`), this);
   }
 
   /** The text at this position, as it was written; undefined if there is none, or if a template must fill it in. */
@@ -45,13 +45,13 @@ export class Reading {
    * The part of the text after a prefix: for `--labels=`, the `a=b` of `--labels=a=b`. Texts without the prefix do not count as
    * read.
    */
-  after(beginning: string): string | undefined {
+  after(prefix: string): string | undefined {
     const { value } = this;
-    if (typeof value !== 'string' || !value.startsWith(beginning)) return undefined;
-    return this.text()?.slice(beginning.length);
+    if (typeof value !== 'string' || !value.startsWith(prefix)) return undefined;
+    return this.text()?.slice(prefix.length);
   }
 
-  /** The texts of a list, or a single text instead of a list. */
+  /** Reads a list of strings, or a single string as a list. */
   texts(): string[] {
     const items = this.items();
     return (items.length > 0 ? items : [this]).flatMap((item) => item.text() ?? []);
@@ -65,16 +65,16 @@ export class Reading {
   /** The entries of a map whose keys are names. */
   entries(): [string, Reading][] {
     const { value } = this;
-    if (isMap(value)) this.ledger.named.add(value);
+    if (isMap(value)) this.ledger.namedMaps.add(value);
     return entriesOf(value).map(([name]) => [name, this.child(name, `${this.path}.*`)]);
   }
 
   /** The settings at these positions. */
-  settings(places: readonly (readonly [ClusterField, ...string[]])[]): FoundSetting[] {
-    return places.flatMap(([field, ...keys]) => this.at(...keys).setting(field));
+  settings(paths: readonly (readonly [ClusterField, ...string[]])[]): FoundSetting[] {
+    return paths.flatMap(([field, ...keys]) => this.at(...keys).setting(field));
   }
 
-  /** The setting at this position, if there is one. @param unit what the tool leaves unsaid after a number */
+  /** The setting at this position, if there is one. @param unit the unit that the tool implies for a number */
   setting(field: ClusterField, unit = ''): FoundSetting[] {
     const texts = this.texts();
     return texts.length === 0 ? [] : [{ field, value: `${texts.join(', ')}${unit}`, from: this.path }];
@@ -90,7 +90,7 @@ export class Reading {
     return [...this.at(name).setting(field), ...listed.map((value) => ({ field, value, from: `${this.path}.${name}` }))];
   }
 
-  /** Everything at this position, whatever it is. */
+  /** Reads the raw value at this position. */
   whole(): unknown {
     this.pass();
     return this.value;
@@ -99,32 +99,32 @@ export class Reading {
   /** Marks everything at this position as read: it is not about the cluster, or is reported otherwise. */
   pass(): void {
     if (typeof this.container !== 'object' || this.container === null) return;
-    const keys = this.ledger.taken.get(this.container) ?? new Set();
-    this.ledger.taken.set(this.container, keys.add(this.key));
+    const keys = this.ledger.readKeys.get(this.container) ?? new Set();
+    this.ledger.readKeys.set(this.container, keys.add(this.key));
   }
 
-  /** Everything in the document that was not read. A map of which nothing was read is one entry. */
+  /** Lists everything in the document that was not read. A map of which nothing was read is one entry. */
   rest(): SkippedItem[] {
-    const seen = new Set<object>();
-    const walk = (value: unknown, path: string): { untold: readonly string[]; touched: boolean } => {
-      if (typeof value === 'string') return { untold: value === '' ? [] : [path], touched: false };
-      if (typeof value !== 'object' || value === null || seen.has(value)) return { untold: [], touched: false };
-      seen.add(value);
-      const taken = this.ledger.taken.get(value);
-      const inside = Object.entries(value).map(([key, child]) =>
-        taken?.has(key) ? { untold: [], touched: true } : walk(child, this.pathOf(value, path, key)),
+    const visited = new Set<object>();
+    const walk = (value: unknown, path: string): { unread: readonly string[]; touched: boolean } => {
+      if (typeof value === 'string') return { unread: value === '' ? [] : [path], touched: false };
+      if (typeof value !== 'object' || value === null || visited.has(value)) return { unread: [], touched: false };
+      visited.add(value);
+      const readKeys = this.ledger.readKeys.get(value);
+      const children = Object.entries(value).map(([key, child]) =>
+        readKeys?.has(key) ? { unread: [], touched: true } : walk(child, this.pathOf(value, path, key)),
       );
-      const touched = inside.some((one) => one.touched);
-      const untold = inside.flatMap((one) => one.untold);
-      return { untold: touched || path === '' || untold.length === 0 ? untold : [path], touched };
+      const touched = children.some((one) => one.touched);
+      const unread = children.flatMap((one) => one.unread);
+      return { unread: touched || path === '' || unread.length === 0 ? unread : [path], touched };
     };
-    const { untold } = walk(this.value, this.path);
-    return [...this.ledger.left, ...untold.map((path) => left('setting', path, 'unused'))];
+    const { unread } = walk(this.value, this.path);
+    return [...this.ledger.left, ...unread.map((path) => left('setting', path, 'unused'))];
   }
 
   private pathOf(container: object, path: string, key: string): string {
     if (Array.isArray(container)) return `${path}[]`;
-    const name = this.ledger.named.has(container) ? '*' : key;
+    const name = this.ledger.namedMaps.has(container) ? '*' : key;
     return path === '' ? name : `${path}.${name}`;
   }
 
@@ -139,11 +139,11 @@ export class Reading {
     return new Reading(this.value, key, path, this.ledger);
   }
 
-  private scalar(isYetToCome: (value: string) => boolean): string | undefined {
+  private scalar(isPlaceholder: (value: string) => boolean): string | undefined {
     const { value } = this;
     if (typeof value !== 'string' || value === '') return undefined;
     this.pass();
-    const why = isEncrypted(value) ? 'encrypted' : isYetToCome(value) ? 'computed' : undefined;
+    const why = isEncrypted(value) ? 'encrypted' : isPlaceholder(value) ? 'computed' : undefined;
     if (why === undefined) return value;
     this.ledger.left.push(left('setting', this.path, why));
     return undefined;

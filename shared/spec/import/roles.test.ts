@@ -9,7 +9,7 @@ test.each([
   ['worker', 'Worker Node;node;agent;工作节点;计算节点;worker节点;w;<none>;从节点'],
   ['both', 'master,worker;master worker;管理+计算;controller+worker;control-plane & node;混合节点;single;all'],
   [undefined, 'boss;oracle;etcd;harbor;'],
-])('roles in cells: %s', (roles, cells) => {
+])('parses table cells as the role %s', (roles, cells) => {
   expect(cells.split(';').map((cell) => [cell, rolesOf(cell)])).toEqual(cells.split(';').map((cell) => [cell, roles]));
 });
 
@@ -26,9 +26,9 @@ test.each([
   ['storage', 'nfs nfs_server'],
   ['', 'k8s_cluster'],
   [undefined, 'rabbitmq_cluster db_master postgres_servers calico_rr chrony'],
-])('the duty of groups: %s', (duty, groups) => {
+])('parses group names as the role %s', (role, groups) => {
   const read = (group: string) => nodeRolesOf(group) && [...(nodeRolesOf(group) ?? [])].join();
-  expect(groups.split(' ').map((group) => [group, read(group)])).toEqual(groups.split(' ').map((group) => [group, duty]));
+  expect(groups.split(' ').map((group) => [group, read(group)])).toEqual(groups.split(' ').map((group) => [group, role]));
 });
 
 test.each([
@@ -37,6 +37,6 @@ test.each([
   ['node-a', false],
   ['master-lb', false],
   ['mysql-master-a', false],
-])('a host that is counted by a letter: %s is a master: %s', (name, isMaster) => {
+])('decides by a name with a letter suffix whether %s is a master: %s', (name, isMaster) => {
   expect(isMasterByName(name)).toBe(isMaster);
 });

@@ -1,12 +1,12 @@
 import { plain } from '../draft/lists.ts';
 import type { Roles } from './found.ts';
 
-/** The duties that a host in a list may have. Only masters and workers become nodes. */
-const duties = ['master', 'worker', 'etcd', 'bastion', 'registry', 'balancer', 'vip', 'deployer', 'storage'] as const;
-export type NodeRole = (typeof duties)[number];
+/** The roles that a host in a list may have. Only masters and workers become nodes. */
+const allRoles = ['master', 'worker', 'etcd', 'bastion', 'registry', 'balancer', 'vip', 'deployer', 'storage'] as const;
+export type NodeRole = (typeof allRoles)[number];
 
-/** The words for each duty in cells and in names of groups, in lower case; several words are written as one. */
-const words: Readonly<Record<NodeRole, readonly string[]>> = {
+/** The keywords for each role in cells and group names, in lower case and without spaces. */
+const keywords: Readonly<Record<NodeRole, readonly string[]>> = {
   master: [
     'master',
     'controlplane',
@@ -32,29 +32,29 @@ const words: Readonly<Record<NodeRole, readonly string[]>> = {
   deployer: ['deployer', '部署'],
   storage: ['nfs', 'storage', 'ceph', 'gluster', 'glusterfs', '存储'],
 };
-const dutyOf = new Map(duties.flatMap((duty) => words[duty].map((word) => [word, duty] as const)));
-/** Words that only count if no other word names a duty: `nodes` are workers, but `master nodes` are not. */
-const weak: ReadonlyMap<string, NodeRole> = new Map([
+const roleByKeyword = new Map(allRoles.flatMap((role) => keywords[role].map((word) => [word, role] as const)));
+/** Keywords that only count if no other word names a role: `nodes` are workers, but `master nodes` are not. */
+const weakKeywords: ReadonlyMap<string, NodeRole> = new Map([
   ['node', 'worker'],
   ['节点', 'worker'],
   ['server', 'master'],
   // kubectl prints this for a node without a role
   ['<none>', 'worker'],
 ]);
-/** Words without a meaning for the duty. */
-const silent = new Set(
+/** Words that say nothing about the role. */
+const fillerWords = new Set(
   'kube k8s kubernetes k3s k0s rke rke2 cluster role group host machine vm first init initial primary other additional secondary new ex image docker gpu amd64 arm64 x86 dev test staging prod production'.split(
     ' ',
   ),
 );
-const both = new Set(['both', 'all', 'single', 'mixed', '混合', '两者']);
+const bothKeywords = new Set(['both', 'all', 'single', 'mixed', '混合', '两者']);
 
 /** The machine that runs an installer. Not `ansible_nodes` or `deploy-node1`, which are its targets. */
 const deployer =
   /^\s*(?:k8s[_-])?(?:ansible|deploy(?:ment)?|运维机|操作机|中控机)(?:[\s_-]?(?:control(?:ler)?|server|host|machine|node|主控|控制|管理|节点|主机|机|端)){0,3}\s*$/;
 
-const isKnown = (word: string): boolean => dutyOf.has(word) || weak.has(word) || silent.has(word);
-const wordsOf = (phrase: string): string[] =>
+const isKnown = (word: string): boolean => roleByKeyword.has(word) || weakKeywords.has(word) || fillerWords.has(word);
+const tokenize = (phrase: string): string[] =>
   phrase
     // `kmaster`, `k8smaster01`
     .replace(/(?<![a-z\d])(?:k8s|k3s|kube|k)(?=(?:master|worker|node)s?(?![a-z]))/g, '')
@@ -62,7 +62,7 @@ const wordsOf = (phrase: string): string[] =>
     .replace(/(?:vip|(?:virtual|floating)[\s_-]*ip|(?:虚拟|浮动)\s*ip)(?:\s*(?:地址|address))?/g, 'vip')
     .replace(/control[\s_-]*planes?/g, 'controlplane')
     .replace(/load[\s_-]*balanc(?:ers?|e|ing)/g, 'loadbalancer')
-    // `k8s-master-lb` stands before the masters, and `lb-master` is the active one of two load balancers
+    // `k8s-master-lb` is the load balancer of the masters, and `lb-master` is the active one of two load balancers
     .replace(/(?:masters?|controlplane|api(?:-?server)?)(?:[_-]?(lb)|[\s_-]?(vip))(?![a-z])/g, '$1$2')
     .replace(
       /(?<![a-z])(lb|haproxy|nginx|keepalived)[_-](?:master|backup|slave)|(loadbalancer)[\s_-]{1,3}(?:master|backup|slave)/g,
@@ -77,54 +77,57 @@ const wordsOf = (phrase: string): string[] =>
     .filter((word) => word !== '');
 
 /**
- * The duties in a cell or in a group's name: `kube_control_plane`, `Master Node`, `管理+计算`. Empty if it names none; undefined if
+ * Parses the roles in a cell or a group name: `kube_control_plane`, `Master Node`, `管理+计算`. Empty if it names none; undefined if
  * it contains an unknown word.
  */
-export function nodeRolesOf(typed: string): ReadonlySet<NodeRole> | undefined {
-  // `master节点 * 3` stands beside a range
-  const text = plain(typed)
+export function nodeRolesOf(input: string): ReadonlySet<NodeRole> | undefined {
+  // `master节点 * 3` accompanies a range of addresses
+  const text = plain(input)
     .toLowerCase()
     .replace(/ ?[*×] ?\d+$/, '');
-  const bare = text.replace(/\([^()]*\)/g, '');
+  const withoutRemarks = text.replace(/\([^()]*\)/g, '');
   // `Control Plane (Primary)`, `Worker (optional)`: a remark counts if it is understood
-  return dutiesIn(text.replace(/[()]/g, ' ')) ?? (bare === text ? undefined : dutiesIn(bare));
+  return parseRoleWords(text.replace(/[()]/g, ' ')) ?? (withoutRemarks === text ? undefined : parseRoleWords(withoutRemarks));
 }
 
-function dutiesIn(text: string): ReadonlySet<NodeRole> | undefined {
+function parseRoleWords(text: string): ReadonlySet<NodeRole> | undefined {
   const found = new Set<NodeRole>();
   const phrases = text.split(/[,;+/&|\n和与及]+/);
   for (const phrase of phrases) {
-    const all = wordsOf(phrase);
-    if (all.some((word) => both.has(word)) && all.every((word) => both.has(word) || weak.has(word) || silent.has(word))) {
+    const all = tokenize(phrase);
+    if (
+      all.some((word) => bothKeywords.has(word)) &&
+      all.every((word) => bothKeywords.has(word) || weakKeywords.has(word) || fillerWords.has(word))
+    ) {
       found.add('master').add('worker');
       continue;
     }
-    const strong = all.flatMap((word) => dutyOf.get(word) ?? []);
+    const strong = all.flatMap((word) => roleByKeyword.get(word) ?? []);
     if (!all.every(isKnown)) return undefined;
-    const said = strong.length > 0 ? strong : all.flatMap((word) => weak.get(word) ?? []).slice(0, 1);
-    said.forEach((duty) => found.add(duty));
+    const matched = strong.length > 0 ? strong : all.flatMap((word) => weakKeywords.get(word) ?? []).slice(0, 1);
+    matched.forEach((role) => found.add(role));
   }
   return found;
 }
 
 /** Whether the name of a group says no more than `nodes` or `all`, so it may contain every host. */
-export const isVague = (group: string): boolean => !wordsOf(group.toLowerCase()).some((word) => dutyOf.has(word));
+export const isVague = (group: string): boolean => !tokenize(group.toLowerCase()).some((word) => roleByKeyword.has(word));
 
-/** The roles of a node with these duties; undefined if the host is not a node. */
-export const rolesIn = (duties: ReadonlySet<NodeRole>): Roles | undefined =>
-  duties.has('master') ? (duties.has('worker') ? 'both' : 'master') : duties.has('worker') ? 'worker' : undefined;
+/** Converts a host's roles to those of the node table; undefined if the host is not a node. */
+export const rolesIn = (roles: ReadonlySet<NodeRole>): Roles | undefined =>
+  roles.has('master') ? (roles.has('worker') ? 'both' : 'master') : roles.has('worker') ? 'worker' : undefined;
 
-/** The roles in a cell, also by their first letters; undefined if it contains another word. */
-export function rolesOf(typed: string): Roles | undefined {
+/** Parses a cell as the roles of a node, also from their initials; undefined if it contains an unknown word. */
+export function rolesOf(input: string): Roles | undefined {
   const letter = { m: 'master', w: 'worker', b: 'both' } as const;
-  const initial = Object.entries(letter).find(([short]) => short === plain(typed).toLowerCase())?.[1];
-  const duties = nodeRolesOf(typed);
-  return initial ?? (duties && rolesIn(duties));
+  const initial = Object.entries(letter).find(([short]) => short === plain(input).toLowerCase())?.[1];
+  const roles = nodeRolesOf(input);
+  return initial ?? (roles && rolesIn(roles));
 }
 
 /** Whether a host's own name says that it is a master, such as k8s-master-01. */
 export const isMasterByName = (name: string): boolean => {
-  // before `k8s` stands the place or the project: bj-k8s-master01
+  // a location or a project may precede `k8s`: bj-k8s-master01
   const first = name
     .toLowerCase()
     .replace(/\..*/, '')
@@ -138,14 +141,14 @@ export const isMasterByName = (name: string): boolean => {
 export const isControlNode = (role: string): boolean =>
   /^(?:(?:control(?:ler)?|manager)(?:[\s_-]?(?:node|host|machine))?|(?:控制|主控|管理)(?:节点|机|主机)?)$/i.test(plain(role));
 
-/** Whether a role says "master" in so many words. */
+/** Whether a role explicitly says "master". */
 export const saysMaster = (role: string): boolean => /master|control[\s_-]*plane|主节点/i.test(role);
 
-/** What a host is for if its own name says that it is no node: `harbor`, `k8s-vip`. */
+/** Infers from a host's name that it is not a node, and returns its role: `harbor`, `k8s-vip`. */
 export function dutyByName(name: string): Exclude<NodeRole, 'master' | 'worker'> | undefined {
-  // `apiserver.cluster.local`, `k8s-api`: what the masters are reached by, which may be one of them
+  // `apiserver.cluster.local` and `k8s-api` name the API endpoint, which may be one of the masters
   const first = (name.split('.')[0] ?? '').replace(/^(?:(?:k8s|kube)-?api(?:-?server)?|api-?server)$/i, 'lb');
-  const own = nodeRolesOf(first);
-  if (own === undefined || rolesIn(own) !== undefined) return undefined;
-  return (['vip', 'balancer', 'registry', 'storage', 'etcd', 'deployer', 'bastion'] as const).find((duty) => own.has(duty));
+  const roles = nodeRolesOf(first);
+  if (roles === undefined || rolesIn(roles) !== undefined) return undefined;
+  return (['vip', 'balancer', 'registry', 'storage', 'etcd', 'deployer', 'bastion'] as const).find((role) => roles.has(role));
 }

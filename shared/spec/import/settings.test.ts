@@ -12,7 +12,7 @@ spec:
 `;
 const endpointFrom = (text: string) => withSettings(emptyDraft('harbour'), importText(text).settings).endpoint;
 
-test('a load balancer on every node becomes that kind of endpoint, with its name', () => {
+test('a load balancer on every node becomes a node-local endpoint with its name', () => {
   const text = kubekey('{ internalLoadbalancer: haproxy, domain: lb.example.com, address: "", port: 6443 }');
   expect(endpointFrom(text)).toMatchObject({ kind: 'node-local', address: 'lb.example.com', port: '6443' });
   expect(endpointFrom('loadbalancer_apiserver_localhost: true\nkube_version: v1.34.4\n')).toMatchObject({
@@ -21,7 +21,7 @@ test('a load balancer on every node becomes that kind of endpoint, with its name
   });
 });
 
-test('an address that the masters share comes first, and other balancers mean nothing', () => {
+test('a VIP takes precedence over a node-local load balancer, and unknown balancers are ignored', () => {
   const both = kubekey('{ internalLoadbalancer: haproxy, domain: lb.example.com, address: 172.16.0.9 }');
   expect(endpointFrom(both)).toMatchObject({ kind: 'keepalived', address: '172.16.0.9', name: 'lb.example.com' });
   const other = kubekey('{ internalLoadbalancer: kube-vip, domain: lb.example.com, address: "" }');

@@ -9,102 +9,106 @@ export interface Settled {
 }
 
 /** Settings that may occur several times; all values are used. */
-const lists: ReadonlySet<ClusterField> = new Set(['extraSans', 'etcdSans', 'timeServers', 'addressPool']);
+const listFields: ReadonlySet<ClusterField> = new Set(['extraSans', 'etcdSans', 'timeServers', 'addressPool']);
 
 /** The CNIs that are built in. */
 export const cnis = ['flannel', 'calico', 'canal'] as const;
 
 export function settled(found: readonly FoundSetting[], hosts: readonly FoundHost[]): Settled {
   const nodes = new Set(hosts.flatMap(({ address, nodeAddress }) => [address, nodeAddress]));
-  const taken = new Map<ClusterField, FoundSetting>();
-  const untaken: SkippedItem[] = [];
+  const accepted = new Map<ClusterField, FoundSetting>();
+  const skipped: SkippedItem[] = [];
   for (const setting of found) {
-    const { settings, why } = read(setting, nodes);
-    // the name of a CNI is no secret, and says more than that of its setting
+    const { settings, why } = convertSetting(setting, nodes);
+    // the name of a CNI is not secret, and is more useful than the name of its setting
     const isNamed = why.includes('other-cni') && /^[a-z-]{2,20}$/i.test(setting.value);
-    untaken.push(...why.map((reason) => left('setting', isNamed ? `${setting.from} (${setting.value})` : setting.from, reason)));
+    skipped.push(...why.map((reason) => left('setting', isNamed ? `${setting.from} (${setting.value})` : setting.from, reason)));
     for (const one of settings) {
-      const held = taken.get(one.field);
-      if (held === undefined) taken.set(one.field, one);
-      else if (lists.has(one.field)) taken.set(one.field, { ...held, value: joined(held.value, one.value) });
-      else if (held.value !== one.value) untaken.push(left('setting', one.from, 'other-value'));
+      const previous = accepted.get(one.field);
+      if (previous === undefined) accepted.set(one.field, one);
+      else if (listFields.has(one.field)) accepted.set(one.field, { ...previous, value: joinUnique(previous.value, one.value) });
+      else if (previous.value !== one.value) skipped.push(left('setting', one.from, 'other-value'));
     }
   }
-  const cni = taken.get('cni')?.value ?? (untaken.some(({ why }) => why === 'other-cni') ? 'other' : undefined);
-  const settings = [...taken.values()].filter(({ field, from }) => {
-    const why = lacking(field, taken, cni);
-    if (why !== undefined) untaken.push(left('setting', from, why));
+  const cni = accepted.get('cni')?.value ?? (skipped.some(({ why }) => why === 'other-cni') ? 'other' : undefined);
+  const settings = [...accepted.values()].filter(({ field, from }) => {
+    const why = checkDependency(field, accepted, cni);
+    if (why !== undefined) skipped.push(left('setting', from, why));
     return why === undefined;
   });
-  return { settings, left: untaken };
+  return { settings, left: skipped };
 }
 
-/** Why a setting means nothing without another one. */
-function lacking(field: ClusterField, taken: ReadonlyMap<ClusterField, unknown>, cni: string | undefined): Reason | undefined {
-  const unless = (isThere: boolean, why: Reason = 'inactive'): Reason | undefined => (isThere ? undefined : why);
+/** The reason to skip a setting that depends on another one that is missing. */
+function checkDependency(
+  field: ClusterField,
+  accepted: ReadonlyMap<ClusterField, unknown>,
+  cni: string | undefined,
+): Reason | undefined {
+  const unless = (isPresent: boolean, why: Reason = 'inactive'): Reason | undefined => (isPresent ? undefined : why);
   switch (field) {
     case 'flannelBackend':
       return unless((cni ?? 'flannel') === 'flannel');
     case 'calicoVxlan':
       return unless((cni ?? 'calico') === 'calico');
     case 'registry':
-      return unless(taken.has('registryProject'), 'no-project');
+      return unless(accepted.has('registryProject'), 'no-project');
     case 'registryProject':
-      return unless(taken.has('registry'));
+      return unless(accepted.has('registry'));
     case 'nfsServer':
     case 'nfsPath':
-      return unless(taken.has('nfsServer') && taken.has('nfsPath'), 'unused');
+      return unless(accepted.has('nfsServer') && accepted.has('nfsPath'), 'unused');
     case 'backupRetention':
-      return unless(taken.has('backupInterval'), 'unused');
+      return unless(accepted.has('backupInterval'), 'unused');
     default:
       return undefined;
   }
 }
 
-/** A duration in hours, from one as Go writes it: `876000h`, `8760h0m0s`, `90m`. NaN for anything else. */
-function hoursOf(duration: string): number {
-  const [whole, hours = '0', minutes = '0'] = /^(?:(\d+)h)?(?:(\d+)m)?(?:0s)?$/.exec(duration) ?? [];
-  return whole ? Number(hours) + Number(minutes) / 60 : NaN;
+/** Parses a Go duration as hours: `876000h`, `8760h0m0s`, `90m`. NaN for anything else. */
+function parseHours(duration: string): number {
+  const [match, hours = '0', minutes = '0'] = /^(?:(\d+)h)?(?:(\d+)m)?(?:0s)?$/.exec(duration) ?? [];
+  return match ? Number(hours) + Number(minutes) / 60 : NaN;
 }
 
-/** Whether a switch is off, as YAML and Ansible write it. */
+/** Whether a boolean is false, as YAML and Ansible write it. */
 export const isOff = (value: string): boolean => /^(false|no|off|0)$/i.test(value);
 
-const joined = (...texts: readonly string[]): string => [...new Set(texts.flatMap((text) => text.split(', ')))].join(', ');
+const joinUnique = (...texts: readonly string[]): string => [...new Set(texts.flatMap((text) => text.split(', ')))].join(', ');
 
-interface Read {
+interface Converted {
   readonly settings: readonly FoundSetting[];
   readonly why: readonly Reason[];
 }
 
-/** A setting in the form of its field, and why parts of it are not used. */
-function read(setting: FoundSetting, nodes: ReadonlySet<string | undefined>): Read {
+/** Converts a setting to the format of its field, with the reasons for any skipped parts. */
+function convertSetting(setting: FoundSetting, nodes: ReadonlySet<string | undefined>): Converted {
   const value = setting.value.trim();
-  const as = (...settings: readonly (readonly [ClusterField, string | undefined])[]): Read => ({
+  const accept = (...settings: readonly (readonly [ClusterField, string | undefined])[]): Converted => ({
     settings: settings.flatMap(([field, text]) =>
       text === undefined || text === '' ? [] : [{ ...setting, field, value: text }],
     ),
     why: [],
   });
-  const not = (why: Reason): Read => ({ settings: [], why: [why] });
+  const skip = (why: Reason): Converted => ({ settings: [], why: [why] });
   const word = value.toLowerCase();
-  const asOneOf = (choices: readonly string[], choice: string | undefined = word): Read =>
-    choices.includes(choice) ? as([setting.field, choice]) : not('unsupported');
+  const acceptOneOf = (choices: readonly string[], choice: string | undefined = word): Converted =>
+    choices.includes(choice) ? accept([setting.field, choice]) : skip('unsupported');
   switch (setting.field) {
     case 'cni': {
       // RKE2 lists Multus before the CNI
       const cni = cnis.find((one) => word.split(/[\s,]+/).includes(one));
-      return cni === undefined ? not('other-cni') : as(['cni', cni]);
+      return cni === undefined ? skip('other-cni') : accept(['cni', cni]);
     }
     case 'flannelBackend':
       // K3s turns Flannel off in this way
-      return word === 'none' ? not('other-cni') : asOneOf(['vxlan', 'host-gw']);
+      return word === 'none' ? skip('other-cni') : acceptOneOf(['vxlan', 'host-gw']);
     case 'calicoVxlan':
-      return asOneOf(['always', 'between-networks'], word.replace(/^cross-?subnet$/, 'between-networks'));
+      return acceptOneOf(['always', 'between-networks'], word.replace(/^cross-?subnet$/, 'between-networks'));
     case 'etcdTopology':
-      // KubeKey before v4 calls an etcd that exists already external
-      if (setting.from === 'spec.etcd.type' && word === 'external') return not('unsupported');
-      return asOneOf(
+      // before v4, KubeKey's `external` means an etcd cluster that already exists
+      if (setting.from === 'spec.etcd.type' && word === 'external') return skip('unsupported');
+      return acceptOneOf(
         ['external', 'stacked'],
         word.replace(/^(kubekey|host|docker)$/, 'external').replace(/^(kubeadm|internal)$/, 'stacked'),
       );
@@ -113,58 +117,58 @@ function read(setting: FoundSetting, nodes: ReadonlySet<string | undefined>): Re
     case 'kubeletDir':
     case 'localPath':
     case 'nfsPath':
-      return value.startsWith('/') ? as([setting.field, value]) : not('unsupported');
+      return value.startsWith('/') ? accept([setting.field, value]) : skip('unsupported');
     case 'keyAlgorithm':
-      return asOneOf(keyAlgorithm.options);
+      return acceptOneOf(keyAlgorithm.options);
     case 'caDays':
     case 'certificateDays': {
-      const days = Math.floor(hoursOf(value) / 24);
-      return days >= 1 && days <= 36_500 ? as([setting.field, String(days)]) : not('unsupported');
+      const days = Math.floor(parseHours(value) / 24);
+      return days >= 1 && days <= 36_500 ? accept([setting.field, String(days)]) : skip('unsupported');
     }
     case 'backupInterval':
-      return asOneOf(backup.shape.interval.unwrap().options, `${hoursOf(value)}h`);
+      return acceptOneOf(backup.shape.interval.unwrap().options, `${parseHours(value)}h`);
     case 'autoRenew':
-      return as([setting.field, String(!isOff(word) && word !== 'none')]);
+      return accept([setting.field, String(!isOff(word) && word !== 'none')]);
     case 'metricsServer':
-      return isOff(word) || word === 'none' ? as() : as([setting.field, 'true']);
+      return isOff(word) || word === 'none' ? accept() : accept([setting.field, 'true']);
     case 'registry': {
       const [, host, project] = /^((?:https?:\/\/)?[\w.-]+(?::\d+)?)(?:\/([\w./-]*?))?\/?$/.exec(value) ?? [];
-      return host === undefined ? not('unsupported') : as(['registry', host], ['registryProject', project]);
+      return host === undefined ? skip('unsupported') : accept(['registry', host], ['registryProject', project]);
     }
     case 'kubernetes': {
       // other distributions append their own version: v1.34.4+k3s1, v1.24.4-rancher1-1
       const [, version] = /^v?(1\.\d{2}\.\d{1,3})(?![\d.])/.exec(value) ?? [];
-      return version === undefined ? not('version') : as(['kubernetes', version]);
+      return version === undefined ? skip('version') : accept(['kubernetes', version]);
     }
     case 'podSubnet':
     case 'serviceSubnet': {
       const all = value.split(/[\s,]+/);
       const [first] = all.filter((cidr) => !cidr.includes(':'));
-      return { ...as([setting.field, first]), why: all.some((cidr) => cidr.includes(':')) ? ['ipv6'] : [] };
+      return { ...accept([setting.field, first]), why: all.some((cidr) => cidr.includes(':')) ? ['ipv6'] : [] };
     }
     case 'endpointAddress': {
       const [, host = '', port] = /^(?:https?:\/\/)?([^/:[\]]+)(?::(\d+))?(?:\/\d{0,2})?$/.exec(value) ?? [];
-      if (host === '') return not(/:.*:/.test(value) ? 'ipv6' : 'unsupported');
-      if (/^127\./.test(host)) return not('loopback');
-      if (isOff(host) || /^(true|yes)$/i.test(host)) return not('unused');
-      if (nodes.has(host)) return { ...as(['endpointPort', port]), why: ['node-address'] };
-      return as([/^[\d.]+$/.test(host) ? 'endpointAddress' : 'endpointName', host], ['endpointPort', port]);
+      if (host === '') return skip(/:.*:/.test(value) ? 'ipv6' : 'unsupported');
+      if (/^127\./.test(host)) return skip('loopback');
+      if (isOff(host) || /^(true|yes)$/i.test(host)) return skip('unused');
+      if (nodes.has(host)) return { ...accept(['endpointPort', port]), why: ['node-address'] };
+      return accept([/^[\d.]+$/.test(host) ? 'endpointAddress' : 'endpointName', host], ['endpointPort', port]);
     }
     case 'nodeLocalBalancer':
-      if (value === '' || isOff(value)) return as();
-      return /^(haproxy|nginx|true|yes)$/i.test(value) ? as([setting.field, value]) : not('unused');
+      if (value === '' || isOff(value)) return accept();
+      return /^(haproxy|nginx|true|yes)$/i.test(value) ? accept([setting.field, value]) : skip('unused');
     case 'dnsDomain':
       // kubespray's `cluster_name` is the domain too, but in other inventories, and for most people, just a name
-      return as([setting.from === 'cluster_name' && !value.includes('.') ? 'name' : 'dnsDomain', value]);
+      return accept([setting.from === 'cluster_name' && !value.includes('.') ? 'name' : 'dnsDomain', value]);
     case 'timeServers':
-      return as([setting.field, joined(...value.split(',').map(serversIn))]);
+      return accept([setting.field, joinUnique(...value.split(',').map(parseNtpServers))]);
     default:
-      return as([setting.field, value]);
+      return accept([setting.field, value]);
   }
 }
 
 /** The servers in a line of NTP's configuration: `server 0.pool.ntp.org iburst minpoll 4`. */
-function serversIn(line: string): string {
+function parseNtpServers(line: string): string {
   const words = line
     .trim()
     .replace(/^(server|pool|peer)\s+/, '')

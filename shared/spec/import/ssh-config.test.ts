@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from './told.fixture.ts';
 
-test('hosts with the options of matching patterns, through a jump host in the same file', () => {
+test('applies the options of matching patterns, and resolves a jump host in the same file', () => {
   const text = `
 Include conf.d/*
 Host jump
@@ -30,7 +30,7 @@ Host * !jump
   ]);
 });
 
-test('a jump host without an address, and hosts that do not use it', () => {
+test('reports a jump host without an address, and lists the hosts that bypass it', () => {
   expect(
     told('Host m1\n  HostName 192.0.2.11\n  ProxyCommand ssh -W %h:%p ops@jump\nHost w1\n  HostName w1.example.com'),
   ).toEqual([
@@ -48,11 +48,11 @@ test.each([
   ['Host 10.0.0.* !10.0.0.9\n  ProxyJump bastion\n  User root', ['left host 10.0.0.*: pattern']],
   ['Host web-?\n  ProxyCommand ssh -W %h:%p bastion', ['left host web-?: pattern']],
   ['Host * !bastion\n  ProxyJump bastion', []],
-])('a jump host is no node, even if the hosts behind it are not listed: %j', (pattern, left) => {
+])('a jump host is no node, even if the hosts behind it are not listed: %j', (pattern, skippedLines) => {
   expect(told(`Host bastion\n  HostName 1.2.3.4\n  User jump\n${pattern}`)).toEqual([
     'ssh-config',
     'bastion 1.2.3.4 jump by password',
-    ...left,
+    ...skippedLines,
   ]);
 });
 

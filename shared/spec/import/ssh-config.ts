@@ -11,7 +11,7 @@ interface Block {
 }
 
 /** The options for address and login; other options are listed as not used. */
-const known = new Set(['hostname', 'user', 'port', 'identityfile', 'proxyjump', 'proxycommand']);
+const supportedOptions = new Set(['hostname', 'user', 'port', 'identityfile', 'proxyjump', 'proxycommand']);
 const isPattern = (name: string): boolean => /[*?!]/.test(name);
 
 /** The configuration of OpenSSH's client: blocks for hosts, and patterns whose options apply to all matching hosts. */
@@ -20,38 +20,38 @@ export const sshConfig: TextFormat = {
   recognises: (text) =>
     /^\s*Host(\s+|\s*=\s*)\S/im.test(text) && /^\s*(HostName|User|Port|IdentityFile|Proxy\w+)(\s+|\s*=\s*)\S/im.test(text),
   read: (text) => {
-    const notes: SkippedItem[] = [];
-    const blocks = blocksOf(text, notes);
-    const names = [...new Set(blocks.flatMap((block) => namesOf(block, notes)))].slice(0, limits.nodes + 1);
-    const blocksFor = indexOf(blocks);
-    const found = new Map(names.map((name) => [name, hostOf(name, blocksFor(name))] as const));
-    const general = blocks.filter(({ patterns }) => patterns.some(isPattern)).slice(0, limits.nodes);
+    const skipped: SkippedItem[] = [];
+    const blocks = parseBlocks(text, skipped);
+    const names = [...new Set(blocks.flatMap((block) => hostNames(block, skipped)))].slice(0, limits.nodes + 1);
+    const blocksFor = indexBlocks(blocks);
+    const hostsByName = new Map(names.map((name) => [name, resolveHost(name, blocksFor(name))] as const));
+    const patternBlocks = blocks.filter(({ patterns }) => patterns.some(isPattern)).slice(0, limits.nodes);
     // hosts that are not listed may be behind a jump host that is
-    const ofPatterns = general.flatMap(({ options }) => jumpOf((key) => options.get(key)) ?? []);
+    const patternJumpHosts = patternBlocks.flatMap(({ options }) => parseJumpHost((key) => options.get(key)) ?? []);
     const jumps = [
-      ...[...found.values()].flatMap(({ jump }) => jump ?? []),
-      ...ofPatterns.filter(({ address }) => names.length === 0 || hostNamed(address, blocksFor(address)) !== undefined),
+      ...[...hostsByName.values()].flatMap(({ jump }) => jump ?? []),
+      ...patternJumpHosts.filter(({ address }) => names.length === 0 || findHost(address, blocksFor(address)) !== undefined),
     ];
-    const through = new Set(jumps.map(({ address }) => hostNamed(address, blocksFor(address))?.host.at));
-    const nodes = [...found].filter(([, { host }]) => !through.has(host.at));
-    // the jump host of a pattern is none for listed hosts that are reached without it
-    const isForNodes = (jump: FoundBastion) => nodes.length === 0 || !ofPatterns.includes(jump);
+    const jumpHostLines = new Set(jumps.map(({ address }) => findHost(address, blocksFor(address))?.host.at));
+    const nodes = [...hostsByName].filter(([, { host }]) => !jumpHostLines.has(host.at));
+    // a pattern's jump host does not apply to listed hosts that connect directly
+    const isForNodes = (jump: FoundBastion) => nodes.length === 0 || !patternJumpHosts.includes(jump);
     const bastions = jumps.filter(isForNodes).map((jump): FoundBastion => {
-      const listed = hostNamed(jump.address, blocksFor(jump.address))?.host;
+      const listed = findHost(jump.address, blocksFor(jump.address))?.host;
       return listed === undefined
         ? jump
         : { ...jump, address: listed.address ?? '', port: jump.port ?? listed.port, login: jump.login ?? listed.login };
     });
     const direct = jumps.some(isForNodes) ? nodes.filter(([, { jump }]) => jump === undefined) : [];
-    // a pattern that fits a node was used for its options
-    const unlisted = general
+    // a pattern that matches a node was used for its options
+    const unlisted = patternBlocks
       .flatMap(({ patterns }) => patterns.filter((name) => isPattern(name) && !/^(!|\*$)/.test(name)))
-      .filter((pattern) => !nodes.some(([name]) => fits(name, [pattern])));
+      .filter((pattern) => !nodes.some(([name]) => matches(name, [pattern])));
     return {
       hosts: nodes.map(([, { host }]) => host),
       bastions: [...new Map(bastions.map((one) => [one.address, one])).values()],
       left: [
-        ...notes,
+        ...skipped,
         ...direct.map(([name]) => left('host', name, 'direct')),
         ...unlisted.map((pattern) => left('host', pattern, 'pattern')),
       ],
@@ -61,41 +61,41 @@ export const sshConfig: TextFormat = {
 };
 
 /** The hosts of a block. Several names with one address are one host. */
-function namesOf({ patterns, options }: Block, notes: SkippedItem[]): string[] {
+function hostNames({ patterns, options }: Block, skipped: SkippedItem[]): string[] {
   const names = patterns.filter((name) => !isPattern(name));
   const address = options.get('hostname');
   if (address === undefined || address.includes('%h')) return names;
-  notes.push(...names.slice(1).map((name) => left('host', name, 'alias')));
+  skipped.push(...names.slice(1).map((name) => left('host', name, 'alias')));
   return names.slice(0, 1);
 }
 
 /** As in OpenSSH, a comment begins with a `#` at the start of a word, outside of quotes. */
 const withoutComment = (text: string): string => text.replace(/("[^"]*")|(?:^|\s)#.*/g, '$1');
 
-function blocksOf(text: string, notes: SkippedItem[]): Block[] {
+function parseBlocks(text: string, skipped: SkippedItem[]): Block[] {
   const blocks: Block[] = [{ at: '1', patterns: ['*'], options: new Map() }];
-  let isMatch = false;
+  let isInMatchBlock = false;
   for (const [i, raw] of text.split(/\r\n?|\n/).entries()) {
-    const [, keyword = '', typed = ''] = /^\s*([A-Za-z]+)(?:\s*=|\s)(.*)$/.exec(raw) ?? [];
+    const [, keyword = '', rawValue = ''] = /^\s*([A-Za-z]+)(?:\s*=|\s)(.*)$/.exec(raw) ?? [];
     const name = keyword.toLowerCase();
     // a command goes to the shell as it is
-    const value = (name === 'proxycommand' ? typed : withoutComment(typed)).trim();
+    const value = (name === 'proxycommand' ? rawValue : withoutComment(rawValue)).trim();
     const block = blocks.at(-1);
     if (raw.trim() === '' || raw.trim().startsWith('#')) continue;
-    isMatch = name === 'match' || (isMatch && name !== 'host');
+    isInMatchBlock = name === 'match' || (isInMatchBlock && name !== 'host');
     if (name === 'host')
       blocks.push({ at: String(i + 1), patterns: value.replaceAll('"', '').split(/[\s,]+/), options: new Map() });
-    else if (keyword === '') notes.push(left('line', String(i + 1), 'not-understood'));
-    else if (isMatch || !known.has(name)) notes.push(left('setting', keyword, 'unused'));
+    else if (keyword === '') skipped.push(left('line', String(i + 1), 'not-understood'));
+    else if (isInMatchBlock || !supportedOptions.has(name)) skipped.push(left('setting', keyword, 'unused'));
     else if (block && !block.options.has(name)) block.options.set(name, value.replace(/^"(.*)"$/, '$1'));
   }
   return blocks;
 }
 
-function hostOf(name: string, blocks: readonly Block[]): { host: FoundHost; jump: FoundBastion | undefined } {
-  const fitting = blocks.filter(({ patterns }) => fits(name, patterns));
+function resolveHost(name: string, blocks: readonly Block[]): { host: FoundHost; jump: FoundBastion | undefined } {
+  const matching = blocks.filter(({ patterns }) => matches(name, patterns));
   // for each option, the first matching block counts
-  const option = (key: string): string | undefined => fitting.find(({ options }) => options.has(key))?.options.get(key);
+  const option = (key: string): string | undefined => matching.find(({ options }) => options.has(key))?.options.get(key);
   const at = blocks.find(({ patterns }) => patterns.includes(name))?.at ?? '1';
   return {
     host: {
@@ -105,34 +105,36 @@ function hostOf(name: string, blocks: readonly Block[]): { host: FoundHost; jump
       at,
       ...loginOf({ user: option('user'), keyFile: option('identityfile') }),
     },
-    jump: jumpOf(option),
+    jump: parseJumpHost(option),
   };
 }
 
-/** Finds the blocks that may fit a name, in their order: comparing thousands of names with all blocks takes a minute. */
-function indexOf(blocks: readonly Block[]): (name: string) => Block[] {
+/** Finds the blocks that may match a name, in their order: comparing thousands of names with all blocks takes a minute. */
+function indexBlocks(blocks: readonly Block[]): (name: string) => Block[] {
   const byName = new Map<string, Block[]>();
   for (const block of blocks)
     for (const key of new Set(block.patterns.map((one) => (isPattern(one) ? '*' : one.toLowerCase()))))
       if (byName.get(key)?.push(block) === undefined) byName.set(key, [block]);
-  const place = new Map(blocks.map((block, at) => [block, at]));
+  const position = new Map(blocks.map((block, at) => [block, at]));
   return (name) =>
-    [name.toLowerCase(), '*'].flatMap((key) => byName.get(key) ?? []).sort((a, b) => (place.get(a) ?? 0) - (place.get(b) ?? 0));
+    [name.toLowerCase(), '*']
+      .flatMap((key) => byName.get(key) ?? [])
+      .sort((a, b) => (position.get(a) ?? 0) - (position.get(b) ?? 0));
 }
 
 /** The jump host that these options name. */
-function jumpOf(option: (key: string) => string | undefined): FoundBastion | undefined {
+function parseJumpHost(option: (key: string) => string | undefined): FoundBastion | undefined {
   const jump = option('proxyjump');
   return jump === undefined ? hopOfCommand(option('proxycommand') ?? '') : hopOf(jump);
 }
 
 /** The block of a host with that name. */
-const hostNamed = (name: string, blocks: readonly Block[]) =>
-  blocks.some(({ patterns }) => patterns.includes(name)) ? hostOf(name, blocks) : undefined;
+const findHost = (name: string, blocks: readonly Block[]) =>
+  blocks.some(({ patterns }) => patterns.includes(name)) ? resolveHost(name, blocks) : undefined;
 
 /** Whether a list of patterns matches a name; a pattern with `!` excludes it. */
-function fits(name: string, patterns: readonly string[]): boolean {
-  const isMeant = (pattern: string) =>
+function matches(name: string, patterns: readonly string[]): boolean {
+  const matchesPattern = (pattern: string) =>
     new RegExp(
       `^${pattern
         .replace(/[.+^${}()|[\]\\]/g, '\\$&')
@@ -141,7 +143,7 @@ function fits(name: string, patterns: readonly string[]): boolean {
       'i',
     ).test(name);
   return (
-    patterns.some((pattern) => !pattern.startsWith('!') && isMeant(pattern)) &&
-    !patterns.some((pattern) => pattern.startsWith('!') && isMeant(pattern.slice(1)))
+    patterns.some((pattern) => !pattern.startsWith('!') && matchesPattern(pattern)) &&
+    !patterns.some((pattern) => pattern.startsWith('!') && matchesPattern(pattern.slice(1)))
   );
 }

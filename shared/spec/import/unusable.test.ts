@@ -15,7 +15,7 @@ test.each([
   ['document', 'services:\n  web:\n    image: nginx\n'],
   ['document', '{"masters": ["192.0.2.11"], "password": "hunter2"}'],
   ['document', '- name: m1\n  address: 192.0.2.11\n'],
-])('%s is refused by the name of its kind', (kind, text) => {
+])('rejects a file of the kind %s, and names the kind', (kind, text) => {
   const imported = importText(text);
   expect(isEmpty(imported)).toBe(true);
   expect(imported.problems).toEqual([{ code: 'import.refused', params: { kind } }]);

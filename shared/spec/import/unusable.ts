@@ -1,7 +1,7 @@
 import type { DocumentFormat, TextFormat } from './format.ts';
 import { isMap, listOf, textOf, under } from './yaml.ts';
 
-// Files that people confuse with a list of nodes. They are refused by name, with advice (problems/file-kinds.ts).
+// Files that people confuse with a list of nodes. They are rejected by kind, with advice (problems/file-kinds.ts).
 
 const has = (document: unknown, ...keys: readonly string[]): boolean => keys.every((key) => under(document, key) !== undefined);
 

@@ -17,8 +17,8 @@ function specFrom(text: string): ClusterSpec {
     endpoint: { ...empty.endpoint, address: '192.0.2.5' },
     nodes: [{ ...emptyNode('n1'), name: 'm1', address: '192.0.2.11', roles: 'both' as const }],
   };
-  const made = specOf(withSettings(draft, importText(text).settings));
-  const parsed = 'problems' in made ? made : parseSpec(made.text);
+  const result = specOf(withSettings(draft, importText(text).settings));
+  const parsed = 'problems' in result ? result : parseSpec(result.text);
   if ('problems' in parsed) throw new Error(JSON.stringify(parsed.problems));
   return parsed.spec;
 }
@@ -64,13 +64,13 @@ test.each([
   [inventory('[mysql]\ndb ansible_host=192.0.2.31\n[mysql:vars]\nvip=192.0.2.30'), 'left variable vip: unused'],
   ['kube_vip_enabled: false\nkube_vip_address: 192.0.2.30', 'left variable kube_vip_address: unused'],
   [inventory('extra_server_args="--token hunter2"'), 'left variable extra_server_args: token: unused'],
-])('what cannot be taken is named with its reason, and changes nothing: %j', (text, line) => {
+])('lists an unusable setting with its reason, and leaves the spec unchanged: %j', (text, line) => {
   expect(told(text)).toContain(line);
   expect(told(text).join()).not.toContain('hunter2');
   expect(specFrom(text)).toMatchObject({ endpoint: { address: '192.0.2.5' }, etcd: { topology: 'external' } });
 });
 
-test('an unknown name is said to be not read, not to be missing in Barque', () => {
+test('describes an unknown setting as not read, rather than as unsupported', () => {
   expect(reasons.unused).toEqual({ en: 'not read', zh: '未读取' });
 });
 

@@ -2,9 +2,9 @@ import { defineScalarTag, FAILSAFE_SCHEMA, loadAll, mergeTag, nullCoreTag, YAMLE
 import { problem, type Problem } from '../../problems/problem.ts';
 
 /** Tags of other tools, such as `!vault` and `!unsafe`: only the text after them is used. */
-const foreign = defineScalarTag('!', { matchByTagPrefix: true, resolve: (text) => text, identify: () => false });
+const foreignTags = defineScalarTag('!', { matchByTagPrefix: true, resolve: (text) => text, identify: () => false });
 /** Every value stays the text that was written: the password `012345` is not a number, and `yes` is not true. */
-const schema = FAILSAFE_SCHEMA.withTags(nullCoreTag, mergeTag, foreign);
+const schema = FAILSAFE_SCHEMA.withTags(nullCoreTag, mergeTag, foreignTags);
 
 /** Parses YAML or JSON with size limits, without empty documents. Scalars are strings as they were written, or null. */
 export function readDocuments(text: string): { readonly documents: readonly unknown[] } | { readonly problem: Problem } {
@@ -24,9 +24,9 @@ export const isMap = (value: unknown): value is Readonly<Record<string, unknown>
 /** The entries of a map; none for other values. */
 export const entriesOf = (value: unknown): [string, unknown][] => (isMap(value) ? Object.entries(value) : []);
 
-/** The value of a key in a map. */
+/** The value at a path of keys in nested maps. */
 export const under = (value: unknown, ...path: readonly string[]): unknown =>
-  path.reduce<unknown>((inside, key) => (isMap(inside) && Object.hasOwn(inside, key) ? inside[key] : undefined), value);
+  path.reduce<unknown>((current, key) => (isMap(current) && Object.hasOwn(current, key) ? current[key] : undefined), value);
 
 export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 

@@ -256,7 +256,7 @@ export const specProblems = {
     en: (p) => ({
       what: 'An address that services would get is in use',
       found: `${p.path}: ${p.range}; ${p.other}: ${p.value}`,
-      expected: "free addresses in the nodes' network: a service with the address of a node or of the API cuts that off",
+      expected: "free addresses in the nodes' network: a service with the address of a node or of the API makes that unreachable",
       remedies: [`Choose other addresses in ${p.path}`],
     }),
     zh: (p) => ({
@@ -274,7 +274,7 @@ export const specProblems = {
       expected:
         p.why === 'nodes'
           ? `/${p.largest} to /${p.smallest}: every node takes a /24 of it`
-          : `/${p.largest} to /${p.smallest}: the API server takes none larger, and the DNS service has the tenth address`,
+          : `/${p.largest} to /${p.smallest}: the API server accepts no larger one, and the DNS service has the tenth address`,
       remedies: [`Correct the prefix length of ${p.path}`],
     }),
     zh: (p) => ({

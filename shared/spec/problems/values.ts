@@ -1,9 +1,9 @@
 import { kind, list } from '../../problems/define.ts';
 import { fileKinds, type FileKind } from '../../problems/file-kinds.ts';
 
-const unfit = {
+const unfitReasons = {
   volatile: {
-    en: 'is emptied at the next start of the host, or earlier',
+    en: 'is emptied at the next boot, or earlier',
     zh: '最迟在主机下次启动时清空',
   },
   system: { en: 'belongs to the operating system', zh: '属于操作系统' },
@@ -42,17 +42,17 @@ export const specValueProblems = {
       remedies: [`为 ${p.path} 选用其他端口`],
     }),
   }),
-  'spec.directory-unfit': kind<{ path: string; directory: string; why: keyof typeof unfit }>({
+  'spec.directory-unfit': kind<{ path: string; directory: string; why: keyof typeof unfitReasons }>({
     retry: false,
     en: (p) => ({
       what: 'This directory cannot be used for data',
-      found: `${p.path}: ${p.directory}, which ${unfit[p.why].en}`,
+      found: `${p.path}: ${p.directory}, which ${unfitReasons[p.why].en}`,
       expected: 'a separate, permanent directory, such as /data/etcd',
       remedies: [`Choose another ${p.path}`],
     }),
     zh: (p) => ({
       what: '该目录不能用于存放数据',
-      found: `${p.path}：${p.directory}，${unfit[p.why].zh}`,
+      found: `${p.path}：${p.directory}，${unfitReasons[p.why].zh}`,
       expected: '独立且持久的目录，例如 /data/etcd',
       remedies: [`为 ${p.path} 另选目录`],
     }),
@@ -60,10 +60,10 @@ export const specValueProblems = {
   'spec.empty': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'A key of the spec has nothing behind it',
+      what: 'A key of the spec has no value',
       found: `${p.path}: (nothing)`,
-      expected: 'a value, or no such line: the defaults hold then',
-      remedies: [`Remove the line \`${p.path}:\`, or say what belongs there`],
+      expected: 'a value, or no such key, so that the defaults apply',
+      remedies: [`Remove the line \`${p.path}:\`, or give it a value`],
     }),
     zh: (p) => ({
       what: '配置中有一项没有内容',
@@ -98,9 +98,9 @@ export const specValueProblems = {
   'spec.version-unknown': kind<{ version: string; known: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Barque knows no such version of Kubernetes',
+      what: 'Barque does not support this version of Kubernetes',
       found: `kubernetes.version: ${p.version}`,
-      expected: `a version that a bundle can be made of: ${p.known.join(' to ')}`,
+      expected: `a version that a bundle can be built for: ${p.known.join(' to ')}`,
       remedies: ['Choose another version (`kubernetes.version`)'],
     }),
     zh: (p) => ({
@@ -130,7 +130,7 @@ export const specValueProblems = {
     en: (p) => ({
       what: 'A site setting contradicts the spec',
       found: `${p.path} says something else than ${list(p.settings)}`,
-      expected: 'each thing said once: other parts of the cluster follow the spec’s own setting',
+      expected: 'each value set in one place: other parts of the cluster follow the spec’s own setting',
       remedies: [`Remove ${p.path}, and change ${list(p.settings.map((one) => `\`${one}\``))} instead`],
     }),
     zh: (p) => ({

@@ -1,5 +1,4 @@
-import { withChinaMirrors } from '../../../../shared/catalog/china-mirrors.ts';
-import { mirrorRule } from '../../../../shared/catalog/mirror-rule.ts';
+import { mirrorRule, withChinaMirrors } from '../../../../shared/catalog/china-mirrors.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 
 /** A rule to download from another host (and path). */

@@ -23,25 +23,25 @@ const isAddress = (text: string): boolean => /^[\d.]+$/.test(text);
 /** How to connect to a host, and its name as a node, from its variables. */
 export function connectionOf(name: string, variables: Variables): FoundHost & { readonly bastion?: FoundBastion } {
   const hostname = variables.text(...nodeNames) ?? '';
-  const isGiven = variables.has('ansible_host') || variables.has('ansible_ssh_host');
+  const hasHostVariable = variables.has('ansible_host') || variables.has('ansible_ssh_host');
   const address = variables.text('ansible_host', 'ansible_ssh_host');
-  const inside = variables.text('ip', 'access_ip', 'private_ip', 'node_ip');
+  const internalAddress = variables.text('ip', 'access_ip', 'private_ip', 'node_ip');
   return {
     name: isAddress(name) && hostname !== '' ? hostname : name,
     hostname,
     // an address that a template fills in later must not be replaced by another one
-    address: address ?? (isGiven ? '' : isAddress(name) ? name : (inside ?? '')),
+    address: address ?? (hasHostVariable ? '' : isAddress(name) ? name : (internalAddress ?? '')),
     port: variables.text('ansible_port', 'ansible_ssh_port') ?? '',
-    nodeAddress: inside ?? '',
+    nodeAddress: internalAddress ?? '',
     labels: labelsIn(variables.whole('node_labels')),
     taints: taintsIn(variables.whole('node_taints')),
-    ...loginIn(variables),
-    ...bastionIn(variables),
+    ...readLogin(variables),
+    ...readBastion(variables),
   };
 }
 
-function loginIn(variables: Variables): Pick<FoundHost, 'login'> {
-  // whoever is not root becomes root anyway
+function readLogin(variables: Variables): Pick<FoundHost, 'login'> {
+  // mark these as used: a user other than root always becomes root
   variables.whole('ansible_become');
   variables.whole('ansible_sudo');
   const method = variables.text('ansible_become_method');
@@ -55,7 +55,7 @@ function loginIn(variables: Variables): Pick<FoundHost, 'login'> {
 }
 
 /** The jump host in the arguments of ssh. Arguments without one are irrelevant to Barque. */
-function bastionIn(variables: Variables): { readonly bastion?: FoundBastion } {
+function readBastion(variables: Variables): { readonly bastion?: FoundBastion } {
   for (const name of ['ansible_ssh_common_args', 'ansible_ssh_extra_args', 'ansible_ssh_args']) {
     const args = variables.peek(name);
     if (args === undefined || !/Proxy(Jump|Command)|(^|\s)-J/.test(args)) continue;

@@ -12,7 +12,7 @@ import { kubespray } from './kubespray.ts';
 import type { AnsibleTool } from './tools.ts';
 import { Variables } from './variables.ts';
 
-const usualNames: readonly (readonly [ClusterField, string])[] = [
+const commonVariables: readonly (readonly [ClusterField, string])[] = [
   ['kubernetes', 'k8s_version kubernetes_version'],
   ['endpointAddress', 'vip k8s_vip kube_vip api_vip apiserver_vip master_vip keepalived_vip virtual_ip control_plane_endpoint'],
   ['endpointAddress', 'lb_kube_apiserver_ip'],
@@ -28,12 +28,12 @@ const usualNames: readonly (readonly [ClusterField, string])[] = [
   ['timeServers', 'ntp_server'],
 ];
 
-/** The variables that people's own playbooks, and smaller installers, usually have. */
+/** The variables that custom playbooks and smaller installers commonly use. */
 const playbooks: AnsibleTool = {
   kind: 'ansible',
   groups: /(?!)/,
   variables: /(?!)/,
-  settings: usualNames.flatMap(([field, names]) => names.split(' ').map((name) => [field, name] as const)),
+  settings: commonVariables.flatMap(([field, names]) => names.split(' ').map((name) => [field, name] as const)),
 };
 
 /** Installers based on Ansible, one line each. */
@@ -41,68 +41,68 @@ const tools: readonly AnsibleTool[] = [kubeasz, k3sAnsible, kubespray, playbooks
 
 /** Reads the nodes of an inventory: the groups decide the roles, the variables how to connect. */
 export function hostsOfInventory(inventory: Inventory): Read {
-  const { nodes, assumed, bastions, left: untaken } = inventory.sorted();
-  const notes: SkippedItem[] = [...untaken];
+  const { nodes, assumed, bastions, left: skippedHosts } = inventory.sorted();
+  const skipped: SkippedItem[] = [...skippedHosts];
   const levels = groupsByDepth(inventory);
-  const variablesOf = (host: string): Variables => {
+  const hostVariables = (host: string): Variables => {
     const inherited = levels.flatMap(({ name: group, members, variables }) =>
       members.has(host) ? [...variables].map(([name, value]) => ({ group, name, value })) : [],
     );
     const all = [...inherited, ...(inventory.hosts.get(host)?.given ?? [])];
     // in an inventory of several systems, a host may have different names in each
     const isForeign = ({ group, name }: { group: string; name: string }) => nodeNames.has(name) && !inventory.isOfCluster(group);
-    notes.push(...all.filter(isForeign).map(({ name }) => left('variable', `${name} (${host})`, 'other-group')));
-    const own = all.filter((one) => !isForeign(one)).map(({ name, value }) => [name, value] as const);
-    return new Variables(new Map(own), host, notes);
+    skipped.push(...all.filter(isForeign).map(({ name }) => left('variable', `${name} (${host})`, 'other-group')));
+    const applicable = all.filter((one) => !isForeign(one)).map(({ name, value }) => [name, value] as const);
+    return new Variables(new Map(applicable), host, skipped);
   };
-  const asked = new Set<string>();
-  const hops: FoundBastion[] = [];
-  const jumpers = new Set<string>();
-  const reach = (host: string): FoundHost => {
-    const variables = variablesOf(host);
+  const usedVariables = new Set<string>();
+  const jumpHosts: FoundBastion[] = [];
+  const proxiedHosts = new Set<string>();
+  const readConnection = (host: string): FoundHost => {
+    const variables = hostVariables(host);
     const { bastion, ...found } = connectionOf(host, variables);
     if (bastion) {
-      hops.push(bastion);
-      jumpers.add(host);
+      jumpHosts.push(bastion);
+      proxiedHosts.add(host);
     }
-    variables.asked.forEach((name) => asked.add(name));
+    variables.asked.forEach((name) => usedVariables.add(name));
     return found;
   };
   const hosts = [...nodes].map(([name, roles]): FoundHost => ({
-    ...reach(name),
+    ...readConnection(name),
     roles,
     assumed: assumed.get(name),
     at: inventory.hosts.get(name)?.at ?? name,
   }));
-  const named = bastions.map((name): FoundBastion => {
-    const { address = '', port, login } = reach(name);
+  const listedBastions = bastions.map((name): FoundBastion => {
+    const { address = '', port, login } = readConnection(name);
     return { address: address === '' ? name : address, port, login };
   });
   const all = allVariables(inventory);
   // the `vip` of a database in the same inventory is not that of the cluster
-  const isOurs = (group: string): boolean =>
+  const isClusterGroup = (group: string): boolean =>
     inventory.isOfCluster(group) || [...inventory.membersOf(group)].some((host) => nodes.has(host));
-  const settings = settingsOf(allVariables(inventory, isOurs), notes, asked);
-  for (const name of all.keys()) if (!asked.has(name)) notes.push(left('variable', name, 'unused'));
-  const direct = jumpers.size > 0 ? [...nodes.keys()].filter((name) => !jumpers.has(name)) : [];
+  const settings = readSettings(allVariables(inventory, isClusterGroup), skipped, usedVariables);
+  for (const name of all.keys()) if (!usedVariables.has(name)) skipped.push(left('variable', name, 'unused'));
+  const direct = proxiedHosts.size > 0 ? [...nodes.keys()].filter((name) => !proxiedHosts.has(name)) : [];
   return {
-    kind: kindOf(inventory, all),
+    kind: detectKind(inventory, all),
     hosts,
-    bastions: eachOnce([...named, ...hops]),
+    bastions: uniqueByAddress([...listedBastions, ...jumpHosts]),
     settings,
-    left: [...notes, ...direct.map((name) => left('host', name, 'direct'))],
+    left: [...skipped, ...direct.map((name) => left('host', name, 'direct'))],
     problems: [],
   };
 }
 
 /** Reads the settings of variables without hosts: a file of group_vars. */
 export function settingsOfVariables(variables: ReadonlyMap<string, unknown>): Read {
-  const notes: SkippedItem[] = [];
-  const asked = new Set<string>();
+  const skipped: SkippedItem[] = [];
+  const usedVariables = new Set<string>();
   const all = new Map([...variables].map(([name, value]) => [name, [value]]));
-  const settings = settingsOf(all, notes, asked);
-  for (const name of all.keys()) if (!asked.has(name)) notes.push(left('variable', name, 'unused'));
-  return { hosts: [], settings, left: notes, problems: [] };
+  const settings = readSettings(all, skipped, usedVariables);
+  for (const name of all.keys()) if (!usedVariables.has(name)) skipped.push(left('variable', name, 'unused'));
+  return { hosts: [], settings, left: skipped, problems: [] };
 }
 
 /** Whether a variable belongs to a known installer. */
@@ -112,7 +112,7 @@ export const isToolVariable = (name: string): boolean =>
 /** Every variable of the inventory that has a value, with its values. */
 function allVariables(
   inventory: Inventory,
-  isMeant: (group: string) => boolean = () => true,
+  includesGroup: (group: string) => boolean = () => true,
 ): ReadonlyMap<string, readonly unknown[]> {
   const all = new Map<string, unknown[]>();
   const add = (name: string, value: unknown) => {
@@ -121,46 +121,50 @@ function allVariables(
     all.set(name, values);
     values.push(value);
   };
-  const meant = new Map([...inventory.groups].filter(([group]) => isMeant(group)));
-  for (const { variables } of meant.values()) variables.forEach((value, name) => add(name, value));
+  const includedGroups = new Map([...inventory.groups].filter(([group]) => includesGroup(group)));
+  for (const { variables } of includedGroups.values()) variables.forEach((value, name) => add(name, value));
   for (const { given } of inventory.hosts.values())
-    for (const { group, name, value } of given) if (meant.has(group) || !inventory.groups.has(group)) add(name, value);
+    for (const { group, name, value } of given) if (includedGroups.has(group) || !inventory.groups.has(group)) add(name, value);
   return all;
 }
 
-function settingsOf(all: ReadonlyMap<string, readonly unknown[]>, notes: SkippedItem[], asked: Set<string>): FoundSetting[] {
-  const plain = tools.flatMap(({ settings }) =>
-    settings.flatMap(([field, path, isOn = '']) => {
-      const [name = '', ...inside] = path.split('.');
-      if (all.has(isOn)) asked.add(isOn);
-      if (all.get(isOn)?.every((value) => isOff(textOf(value) ?? ''))) return [];
+function readSettings(
+  all: ReadonlyMap<string, readonly unknown[]>,
+  skipped: SkippedItem[],
+  usedVariables: Set<string>,
+): FoundSetting[] {
+  const direct = tools.flatMap(({ settings }) =>
+    settings.flatMap(([field, path, enabledBy = '']) => {
+      const [name = '', ...subkeys] = path.split('.');
+      if (all.has(enabledBy)) usedVariables.add(enabledBy);
+      if (all.get(enabledBy)?.every((value) => isOff(textOf(value) ?? ''))) return [];
       const texts = [...new Set(all.get(name) ?? [])].flatMap((value) =>
-        new Variables(new Map([[name, value]]), '', notes).texts(name, ...inside).join(', '),
+        new Variables(new Map([[name, value]]), '', skipped).texts(name, ...subkeys).join(', '),
       );
-      if (all.has(name)) asked.add(name);
+      if (all.has(name)) usedVariables.add(name);
       return texts.filter((value) => value !== '').map((value) => ({ field, value, from: path }));
     }),
   );
   const readers = tools.flatMap(({ embedded = {} }) => Object.entries(embedded));
-  const inner = readers.flatMap(([name, read]) =>
+  const embeddedSettings = readers.flatMap(([name, read]) =>
     [...new Set(all.get(name))].flatMap((value) => {
       const found = read(textOf(value) ?? '');
       if (found === undefined || found.left.length + (found.settings?.length ?? 0) === 0) return [];
-      asked.add(name);
-      notes.push(...found.left.map((one) => left('variable', `${name}: ${one.name}`, one.why)));
+      usedVariables.add(name);
+      skipped.push(...found.left.map((one) => left('variable', `${name}: ${one.name}`, one.why)));
       return (found.settings ?? []).map((one) => ({ ...one, from: `${name}: ${one.from}` }));
     }),
   );
-  return [...plain, ...inner];
+  return [...direct, ...embeddedSettings];
 }
 
-function kindOf(inventory: Inventory, all: ReadonlyMap<string, unknown>): FileKind {
-  const has = ({ groups, variables }: AnsibleTool) =>
+function detectKind(inventory: Inventory, all: ReadonlyMap<string, unknown>): FileKind {
+  const matchesTool = ({ groups, variables }: AnsibleTool) =>
     [...inventory.groups.keys()].some((name) => groups.test(name)) || [...all.keys()].some((name) => variables.test(name));
-  return tools.find(has)?.kind ?? 'ansible';
+  return tools.find(matchesTool)?.kind ?? 'ansible';
 }
 
-const eachOnce = (bastions: readonly FoundBastion[]): FoundBastion[] => [
+const uniqueByAddress = (bastions: readonly FoundBastion[]): FoundBastion[] => [
   ...new Map(bastions.map((one) => [one.address, one])).values(),
 ];
 
@@ -168,7 +172,7 @@ const eachOnce = (bastions: readonly FoundBastion[]): FoundBastion[] => [
 function groupsByDepth(inventory: Inventory) {
   const depth = new Map<string, number>();
   let level: readonly string[] = [...inventory.groups.keys()];
-  // more levels than groups means that the groups form a circle
+  // more levels than groups means that the groups form a cycle
   for (let d = 0; level.length > 0 && d <= inventory.groups.size; d++) {
     for (const name of level) depth.set(name, d);
     level = [...new Set(level.flatMap((name) => [...(inventory.groups.get(name)?.children ?? [])]))];

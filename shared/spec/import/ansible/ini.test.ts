@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from '../told.fixture.ts';
 
-test('groups become roles, variables are inherited, hosts of other groups are listed as left out', () => {
+test('maps groups to roles, inherits variables, and skips hosts of other groups', () => {
   const text = `
 # a comment
 [all]
@@ -68,7 +68,7 @@ test.each([
     '[kube-masters]\n192.0.2.11:2222\n[k8s_minions]\n192.0.2.21',
     ['master01 master address=192.0.2.11 port=2222', 'worker01 worker address=192.0.2.21'],
   ],
-])('common names of groups: %j', (text, rows) => {
+])('recognises common group names: %j', (text, rows) => {
   expect(told(text).slice(1)).toEqual(rows);
 });
 
@@ -82,7 +82,7 @@ test('if no group names a role, all hosts are imported and the groups are listed
   ]);
 });
 
-test('the variables of the nearest group win; groups in a circle end', () => {
+test('prefers the variables of the nearest group, and tolerates a cycle of groups', () => {
   const near = '[workers]\nw1 ansible_host=10.0.0.1\n[workers:vars]\nansible_user=near\n';
   const far = '[top:children]\nworkers\n[top:vars]\nansible_user=far\n[all:vars]\nansible_user=farthest';
   expect(told(near + far)).toContain('login near by password, sudo');
@@ -91,7 +91,7 @@ test('the variables of the nearest group win; groups in a circle end', () => {
   );
 });
 
-test('bastions from a group, and jump hosts from the arguments of ssh', () => {
+test('reads a bastion from a group, or from the arguments of ssh', () => {
   const nodes = '[kube_control_plane]\nm1 ansible_host=10.0.0.11\n[kube_node]\nw1 ansible_host=10.0.0.21\n';
   expect(told(`${nodes}[bastion]\nb ansible_host=203.0.113.9 ansible_user=jump\n[all:vars]\nansible_user=ops`)).toContain(
     'bastion 203.0.113.9 jump by password',
@@ -107,13 +107,13 @@ test('bastions from a group, and jump hosts from the arguments of ssh', () => {
   ]);
 });
 
-test('labels and taints as JSON', () => {
+test('reads labels and taints given as JSON', () => {
   const text = `[kube_control_plane]\nm1 ansible_host=192.0.2.11\n[kube_node]
 g1 ansible_host=192.0.2.21 node_labels='{"node-pool":"gpu"}' node_taints='["gpu=true:NoSchedule"]'`;
   expect(told(text)).toContain('g1 worker address=192.0.2.21 labels=node-pool=gpu taints=gpu=true:NoSchedule');
 });
 
-test('an address from a template is listed by its name, and not replaced by another', () => {
+test('skips a templated address, and does not substitute another one', () => {
   const text = `[kube_control_plane]
 m1 ansible_host="{{ m1_ip }}" ip=10.0.0.11 ansible_password="{{ lookup('env','PW') }}"
 m2 ansible_host=\${M2_IP}
@@ -129,7 +129,7 @@ m2 ansible_host=\${M2_IP}
   ]);
 });
 
-test("a host's name in another system is not its name here", () => {
+test('ignores a host name that is set in an unrelated group', () => {
   expect(told('[kube_master]\n192.0.2.11\n[rabbitmq_cluster]\n192.0.2.11 hostname=mq-1')).toEqual([
     'ansible',
     'master01 master address=192.0.2.11',
@@ -137,7 +137,7 @@ test("a host's name in another system is not its name here", () => {
   ]);
 });
 
-test('how to become root', () => {
+test('reads the become method and its password', () => {
   const login = (vars: string) =>
     told(`[masters]\n192.0.2.11\n[masters:vars]\n${vars}`).filter((line) => /^login|become/.test(line));
   expect(login('ansible_user=ops\nansible_become=on')).toEqual(['login ops by password, sudo']);
@@ -148,7 +148,7 @@ test('how to become root', () => {
   expect(login('ansible_user=root\nansible_ssh_pass=')).toEqual(['login root by password, none']);
 });
 
-test('ranges with letters and steps; an invalid one is reported', () => {
+test('expands ranges with letters and steps, and reports an invalid one', () => {
   expect(told('[masters]\nm-[a:c] \n[workers]\nw[01:05:2]\n').slice(1, 7)).toEqual([
     'm-a master',
     'm-b master',
@@ -170,7 +170,7 @@ test('an invalid line is reported by its number, but never shown', () => {
   ]);
 });
 
-test('hosts without groups, with only their login', () => {
+test('reads hosts that have a login but no group', () => {
   const login = 'ansible_ssh_user=ops ansible_ssh_pass=Secret1';
   expect(told(`192.0.2.11 ${login}\n192.0.2.12 ${login}`)).toEqual([
     'ansible',
@@ -182,14 +182,14 @@ test('hosts without groups, with only their login', () => {
 });
 
 test.each(['nodes', 'k8s_all', 'servers', 'all_nodes', 'k8s_nodes'])(
-  'the group %s above masters and workers says nothing about a single host',
+  'the parent group %s of masters and workers assigns no role',
   (group) => {
     const text = `[masters]\nm1 ansible_host=10.0.0.11\n[workers]\nw1 ansible_host=10.0.0.21\n[${group}:children]\nmasters\nworkers`;
     expect(told(text).slice(1)).toEqual(['m1 master address=10.0.0.11', 'w1 worker address=10.0.0.21']);
   },
 );
 
-test('a group of nodes above masters alone makes them workers too', () => {
+test('masters become workers too if they are the only children of the node group', () => {
   expect(told('[kube_control_plane]\nm1 ansible_host=10.0.0.11\n[kube_node:children]\nkube_control_plane')).toContain(
     'm1 both address=10.0.0.11',
   );

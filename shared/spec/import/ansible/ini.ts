@@ -17,7 +17,7 @@ export const ansibleIni: TextFormat = {
     /\sansible_\w+=/.test(text) || (text.split(/\r\n?|\n/).some((line) => header.test(line.trim())) && !isTable(text)),
   read: (text) => {
     const inventory = new Inventory();
-    const notes: SkippedItem[] = [];
+    const skipped: SkippedItem[] = [];
     const problems: Problem[] = [];
     let section = { group: 'ungrouped', kind: 'hosts' };
     for (const [i, raw] of text.split(/\r\n?|\n/).entries()) {
@@ -27,16 +27,16 @@ export const ansibleIni: TextFormat = {
       if (group !== undefined) {
         section = { group, kind };
         inventory.group(group);
-      } else if (section.kind === 'children') inventory.group(section.group).children.add(words(line)[0] ?? '');
-      else if (section.kind === 'hosts') addHosts(inventory, section.group, line, String(i + 1), notes, problems);
+      } else if (section.kind === 'children') inventory.group(section.group).children.add(splitWords(line)[0] ?? '');
+      else if (section.kind === 'hosts') addHosts(inventory, section.group, line, String(i + 1), skipped, problems);
       else {
         const [, name = '', value = ''] = /^([^=\s]+)\s*=\s*(.*)$/.exec(line) ?? [];
-        if (name !== '' && section.kind === 'vars') inventory.group(section.group).variables.set(name, unquoted(value));
-        else notes.push(left('line', String(i + 1), 'not-understood'));
+        if (name !== '' && section.kind === 'vars') inventory.group(section.group).variables.set(name, unquote(value));
+        else skipped.push(left('line', String(i + 1), 'not-understood'));
       }
     }
-    const read: Read = hostsOfInventory(inventory);
-    return { ...read, left: [...notes, ...read.left], problems: [...problems, ...read.problems] };
+    const result: Read = hostsOfInventory(inventory);
+    return { ...result, left: [...skipped, ...result.left], problems: [...problems, ...result.problems] };
   },
 };
 
@@ -56,17 +56,17 @@ function addHosts(
   group: string,
   line: string,
   at: string,
-  notes: SkippedItem[],
+  skipped: SkippedItem[],
   problems: Problem[],
 ): void {
-  const [pattern = '', ...settings] = words(line);
+  const [pattern = '', ...settings] = splitWords(line);
   // a sentence, or a setting in the configuration of another program
   if (
     /=/.test(pattern) ||
     settings[0] === '=' ||
     (!/^[\d.]+$/.test(pattern) && settings.length > 2 && !settings.some((word) => word.includes('=')))
   ) {
-    notes.push(left('line', at, 'not-understood'));
+    skipped.push(left('line', at, 'not-understood'));
     return;
   }
   const [, host = pattern, port] =
@@ -79,18 +79,21 @@ function addHosts(
   const variables = settings
     .map((setting) => /^([^=]+)=(.*)$/s.exec(setting))
     .map((pair) => [pair?.[1] ?? '', pair?.[2] ?? ''] as const);
-  if (variables.some(([name]) => name === '')) notes.push(left('line', at, 'not-understood'));
-  const given = [...(port === undefined ? [] : [['ansible_port', port] as const]), ...variables.filter(([name]) => name !== '')];
+  if (variables.some(([name]) => name === '')) skipped.push(left('line', at, 'not-understood'));
+  const hostVariables = [
+    ...(port === undefined ? [] : [['ansible_port', port] as const]),
+    ...variables.filter(([name]) => name !== ''),
+  ];
   for (const name of expanded.all) {
     if (inventory.full) return;
     inventory.group(group).hosts.add(name);
-    inventory.host(name, at, group, given);
+    inventory.host(name, at, group, hostVariables);
   }
 }
 
 /** Splits a line into words like a shell; ` #` begins a comment. */
-function words(line: string): string[] {
-  const found: string[] = [];
+function splitWords(line: string): string[] {
+  const result: string[] = [];
   let word: string | undefined;
   let quote = '';
   for (let i = 0; i < line.length; i++) {
@@ -103,15 +106,15 @@ function words(line: string): string[] {
       quote = c;
       word ??= '';
     } else if (/\s/.test(c)) {
-      if (word !== undefined) found.push(word);
+      if (word !== undefined) result.push(word);
       word = undefined;
-    } else if (c === '#' && word === undefined) return found;
+    } else if (c === '#' && word === undefined) return result;
     else word = (word ?? '') + c;
   }
-  if (word !== undefined) found.push(word);
-  return found;
+  if (word !== undefined) result.push(word);
+  return result;
 }
 
 /** The value of a variable without its quotes, and without a comment after it. */
-const unquoted = (value: string): string =>
+const unquote = (value: string): string =>
   /^(['"])(.*?)\1\s*(?:#.*)?$/.exec(value.trim())?.[2] ?? value.trim().replace(/\s+#.*$/, '');

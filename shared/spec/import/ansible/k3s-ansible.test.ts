@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from '../told.fixture.ts';
 
-test('server and agent; the token is listed by name but not shown', () => {
+test('maps server and agent to roles, and lists the token without its value', () => {
   const text = `
 k3s_cluster:
   children:

@@ -17,8 +17,8 @@ export const k3sAnsible: AnsibleTool = {
   embedded: {
     extra_server_args: (text) => readK3s(k3sFlags(text)),
     server_config_yaml: (text) => {
-      const read = readDocuments(text);
-      return 'documents' in read && isMap(read.documents[0]) ? readK3s(read.documents[0]) : undefined;
+      const parsed = readDocuments(text);
+      return 'documents' in parsed && isMap(parsed.documents[0]) ? readK3s(parsed.documents[0]) : undefined;
     },
   },
 };

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from '../told.fixture.ts';
 
-test('names, the endpoint of its load balancers, networks', () => {
+test('reads node names, networks, and the VIP of the load balancers', () => {
   const text = `
 [etcd]
 192.0.2.11

@@ -19,19 +19,19 @@ const settings = [
   'serviceSubnet: 10.233.0.0/18',
   'dnsDomain: prod.local',
 ];
-const left = ['cni: calico', 'left setting kube_vip_address: other-value'];
+const trailingLines = ['cni: calico', 'left setting kube_vip_address: other-value'];
 
 test("reads the cluster's settings from the variables of an inventory", () => {
   const text = `all:\n  vars:\n${variables.replace(/^/gm, '    ').trimEnd()}
   children: { kube_control_plane: { hosts: { m1: { ansible_host: 192.0.2.11 } } } }\n`;
-  expect(told(text)).toEqual(['kubespray', 'm1 master address=192.0.2.11', ...settings, ...left]);
+  expect(told(text)).toEqual(['kubespray', 'm1 master address=192.0.2.11', ...settings, ...trailingLines]);
 });
 
-test('and from a file of group_vars alone', () => {
-  expect(told(`---\n${variables}`)).toEqual(['ansible-variables', ...settings, ...left]);
+test('reads the same settings from a group_vars file alone', () => {
+  expect(told(`---\n${variables}`)).toEqual(['ansible-variables', ...settings, ...trailingLines]);
 });
 
-test('time servers without the options of NTP; none if NTP is switched off', () => {
+test('reads time servers without their NTP options, and none if NTP is disabled', () => {
   const ntp = (enabled: string) =>
     told(`kube_version: v1.34.4\n${enabled}ntp_servers: ["0.pool.ntp.org iburst", "server ntp1 minpoll 4", "10.0.0.1 10.0.0.2"]`);
   const servers = 'timeServers: 0.pool.ntp.org, ntp1, 10.0.0.1, 10.0.0.2';

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { importText } from '../nodes.ts';
 import { told } from '../told.fixture.ts';
 
-test('the output of ansible-inventory --list', () => {
+test('reads the output of ansible-inventory --list', () => {
   const shared = { ansible_user: 'ops', ansible_password: '0123', kube_pods_subnet: '10.244.0.0/16' };
   const text = JSON.stringify(
     {
@@ -29,7 +29,7 @@ test('the output of ansible-inventory --list', () => {
   ]);
 });
 
-test('groups that are plain lists, as in the output of scripts', () => {
+test('reads groups that are plain lists, as inventory scripts print them', () => {
   expect(told('{"masters": ["192.0.2.11"], "workers": ["192.0.2.21"], "_meta": {"hostvars": {}}}')).toEqual([
     'ansible',
     'master01 master address=192.0.2.11',
@@ -37,7 +37,7 @@ test('groups that are plain lists, as in the output of scripts', () => {
   ]);
 });
 
-test('most lines may be the addresses of a long list', () => {
+test('recognises JSON in which most lines are addresses', () => {
   const addresses = (from: number, count: number) => Array.from({ length: count }, (_, i) => `10.0.0.${from + i}`);
   const groups = { masters: { hosts: addresses(11, 3) }, workers: { hosts: addresses(21, 12) } };
   const { nodes } = importText(JSON.stringify({ _meta: { hostvars: {} }, ...groups }, null, 2));

@@ -9,10 +9,10 @@ export interface AnsibleTool {
   /** Names of variables that only this installer has. */
   readonly variables: RegExp;
   /**
-   * The fields of the draft with the variables for them; a dot leads into a map. The first variable that exists is used. `isOn` is a
-   * variable that may switch it off.
+   * Maps draft fields to variables; a dot selects a key of a map. The first variable that exists is used. `enabledBy` names a
+   * variable that may disable the setting.
    */
-  readonly settings: readonly (readonly [field: ClusterField, variable: string, isOn?: string])[];
+  readonly settings: readonly (readonly [field: ClusterField, variable: string, enabledBy?: string])[];
   /** Variables whose text holds further settings, with their readers. */
   readonly embedded?: Readonly<Record<string, (text: string) => ImportResult | undefined>>;
 }

@@ -16,7 +16,7 @@ export class Variables {
     return this.all.has(name);
   }
 
-  /** Reads a text without marking it as used, because it may be irrelevant to Barque. */
+  /** Reads a string without marking it as used, because it may be irrelevant to Barque. */
   peek(name: string): string | undefined {
     return textOf(this.all.get(name));
   }
@@ -30,10 +30,10 @@ export class Variables {
     return this.first(names, isComputedSecret);
   }
 
-  /** The texts of a list, or a single text instead of a list. */
-  texts(name: string, ...inside: readonly string[]): string[] {
+  /** Reads a list of strings, or a single string as a list. */
+  texts(name: string, ...subkeys: readonly string[]): string[] {
     this.asked.add(name);
-    const value = under(this.all.get(name), ...inside);
+    const value = under(this.all.get(name), ...subkeys);
     const all: unknown[] = Array.isArray(value) ? value : [value];
     return all.flatMap((one) => textOf(one) ?? []).filter((text) => this.isPlain(name, text, isComputed));
   }
@@ -43,19 +43,19 @@ export class Variables {
     return this.all.get(name);
   }
 
-  private first(names: readonly string[], isYetToCome: (value: string) => boolean): string | undefined {
-    const given = names.flatMap((name) => {
+  private first(names: readonly string[], isPlaceholder: (value: string) => boolean): string | undefined {
+    const values = names.flatMap((name) => {
       this.asked.add(name);
       const value = textOf(this.all.get(name));
       return value === undefined ? [] : [{ name, value }];
     });
-    const [first, ...others] = given;
+    const [first, ...others] = values;
     for (const { name, value } of others) if (value !== first?.value) this.note(name, 'other-value');
-    return first && this.isPlain(first.name, first.value, isYetToCome) ? first.value : undefined;
+    return first && this.isPlain(first.name, first.value, isPlaceholder) ? first.value : undefined;
   }
 
-  private isPlain(name: string, value: string, isYetToCome: (value: string) => boolean): boolean {
-    const why = isEncrypted(value) ? 'encrypted' : isYetToCome(value) ? 'computed' : undefined;
+  private isPlain(name: string, value: string, isPlaceholder: (value: string) => boolean): boolean {
+    const why = isEncrypted(value) ? 'encrypted' : isPlaceholder(value) ? 'computed' : undefined;
     if (why !== undefined) this.note(name, why);
     return why === undefined;
   }

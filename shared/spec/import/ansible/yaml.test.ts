@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from '../told.fixture.ts';
 
-test('nested groups; encrypted and computed values are listed by variable and host', () => {
+test('reads nested groups, and lists encrypted and templated values by variable and host', () => {
   const text = `
 all:
   vars:
@@ -30,7 +30,7 @@ all:
   ]);
 });
 
-test('a separate etcd is listed, even if its hosts are nodes too', () => {
+test('lists etcd hosts that are not masters, even if they are workers', () => {
   const text = `
 all:
   hosts: { m1: { ansible_host: 192.0.2.11 }, w1: { ansible_host: 192.0.2.21 }, e1: { ansible_host: 192.0.2.31 } }
@@ -48,7 +48,7 @@ all:
   ]);
 });
 
-test('if there are only nodes, their names tell which are masters', () => {
+test('infers masters from host names if the only group is generic', () => {
   const inGroup = (group: string) =>
     told(
       `all: { children: { ${group}: { hosts: { master: { ansible_host: 10.0.1.24 }, worker1: { ansible_host: 10.0.2.109 } } } } }`,

@@ -21,33 +21,33 @@ export const ansibleYaml: DocumentFormat = {
     const inventory = new Inventory();
     // with aliases, a small text could repeat the same groups very often
     let budget = 4 * limits.nodes;
-    const notes: SkippedItem[] = [];
-    const open = entriesOf(document).map(([name, group]) => ({ name, group, at: name }));
-    for (let next = open.shift(); next !== undefined && budget > 0; next = open.shift(), budget--) {
+    const skipped: SkippedItem[] = [];
+    const queue = entriesOf(document).map(([name, group]) => ({ name, group, at: name }));
+    for (let next = queue.shift(); next !== undefined && budget > 0; next = queue.shift(), budget--) {
       const { name, group, at } = next;
-      const known = inventory.group(name);
-      if (!Array.isArray(group)) notes.push(...unknownIn(group, at));
-      for (const [key, value] of entriesOf(under(group, 'vars'))) known.variables.set(key, value);
-      for (const [pattern, variables] of membersOf(Array.isArray(group) ? group : under(group, 'hosts'), at, notes)) {
+      const target = inventory.group(name);
+      if (!Array.isArray(group)) skipped.push(...unknownIn(group, at));
+      for (const [key, value] of entriesOf(under(group, 'vars'))) target.variables.set(key, value);
+      for (const [pattern, variables] of readMembers(Array.isArray(group) ? group : under(group, 'hosts'), at, skipped)) {
         const expanded = expand(pattern, limits.nodes);
         for (const host of 'all' in expanded ? expanded.all : [pattern]) {
           if (inventory.full) break;
-          known.hosts.add(host);
+          target.hosts.add(host);
           inventory.host(host, `${at}.hosts.${pattern}`.slice(0, 120), name, entriesOf(variables));
         }
       }
-      for (const [child, inside] of membersOf(under(group, 'children'), at, notes).slice(0, limits.nodes)) {
-        known.children.add(child);
-        open.push({ name: child, group: inside, at: `${at}.${child}`.slice(0, 120) });
+      for (const [child, content] of readMembers(under(group, 'children'), at, skipped).slice(0, limits.nodes)) {
+        target.children.add(child);
+        queue.push({ name: child, group: content, at: `${at}.${child}`.slice(0, 120) });
       }
     }
-    const read = hostsOfInventory(inventory);
-    return { ...read, left: [...notes, ...read.left] };
+    const result = hostsOfInventory(inventory);
+    return { ...result, left: [...skipped, ...result.left] };
   },
 };
 
-/** The hosts or children of a group. Ansible wants a map; people also write one name, or a list of names or of maps. */
-function membersOf(members: unknown, at: string, notes: SkippedItem[]): [string, unknown][] {
+/** The hosts or children of a group. Ansible expects a map; people also write one name, or a list of names or of maps. */
+function readMembers(members: unknown, at: string, skipped: SkippedItem[]): [string, unknown][] {
   if (isMap(members)) return entriesOf(members);
   const items = typeof members === 'string' ? members.split(/[\s,]+/) : listOf(members);
   return items.slice(0, limits.nodes + 1).flatMap((item): [string, unknown][] => {
@@ -56,11 +56,11 @@ function membersOf(members: unknown, at: string, notes: SkippedItem[]): [string,
     const entries = entriesOf(item);
     const name = ['name', 'hostname', 'ansible_host', 'ip'].map((key) => textOf(under(item, key))).find(Boolean);
     // `- m1:` with its variables below it, or beside it
-    const [[first, inside] = ['', ''], ...beside] = entries;
-    if (isMap(inside) || (inside === null && first !== 'name'))
-      return beside.every(([, value]) => isMap(value) || value === null) ? entries : [[first, Object.fromEntries(beside)]];
+    const [[first, content] = ['', ''], ...siblings] = entries;
+    if (isMap(content) || (content === null && first !== 'name'))
+      return siblings.every(([, value]) => isMap(value) || value === null) ? entries : [[first, Object.fromEntries(siblings)]];
     if (name !== undefined) return [[name, Object.fromEntries(entries.filter(([key]) => key !== 'name'))]];
-    notes.push(left('group', at, 'not-understood'));
+    skipped.push(left('group', at, 'not-understood'));
     return [];
   });
 }

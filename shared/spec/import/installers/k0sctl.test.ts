@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from '../told.fixture.ts';
 
-test("hosts, their bastion, their labels and the cluster's settings", () => {
+test('reads hosts, their bastion and labels, and the cluster settings', () => {
   const text = `
 apiVersion: k0sctl.k0sproject.io/v1beta1
 kind: Cluster
@@ -36,7 +36,7 @@ spec:
   ]);
 });
 
-test('a file without hosts, and one with an unknown role', () => {
+test('reports a file without hosts, and an unknown role', () => {
   const head = 'apiVersion: k0sctl.k0sproject.io/v1beta1\nkind: Cluster\n';
   expect(told(`${head}spec: { hosts: [] }`)).toEqual(['k0sctl', 'import.no-nodes 0']);
   expect(told(`${head}spec: { hosts: [{ role: boss, ssh: { address: 10.0.0.1 } }] }`)).toEqual([

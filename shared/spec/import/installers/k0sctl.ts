@@ -19,14 +19,14 @@ export const k0sctl: DocumentFormat = {
       .at('spec', 'hosts')
       .items()
       .slice(0, limits.nodes + 1);
-    const hosts = rows.map((row, i) => hostOf(row, `spec.hosts[${i}]`, problems));
-    const bastions = rows.flatMap((row) => bastionOf(row.at('ssh', 'bastion')));
+    const hosts = rows.map((row, i) => readHost(row, `spec.hosts[${i}]`, problems));
+    const bastions = rows.flatMap((row) => readBastion(row.at('ssh', 'bastion')));
     const settings = root.settings([
       ['name', 'metadata', 'name'],
       ['kubernetes', 'spec', 'k0s', 'version'],
     ]);
-    settings.push(...settingsOf(root.at('spec', 'k0s', 'config', 'spec')));
-    return { hosts, bastions: eachOnce(bastions), settings, left: root.rest(), problems };
+    settings.push(...readSettings(root.at('spec', 'k0s', 'config', 'spec')));
+    return { hosts, bastions: uniqueBastions(bastions), settings, left: root.rest(), problems };
   },
 };
 
@@ -37,12 +37,12 @@ export const k0s: DocumentFormat = {
   read: (document) => {
     const root = Reading.of(document);
     for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();
-    return { hosts: [], settings: settingsOf(root.at('spec')), left: root.rest(), problems: [] };
+    return { hosts: [], settings: readSettings(root.at('spec')), left: root.rest(), problems: [] };
   },
 };
 
 /** The settings in the `spec` of a ClusterConfig. */
-function settingsOf(spec: Reading): FoundSetting[] {
+function readSettings(spec: Reading): FoundSetting[] {
   const balancing = spec.at('network', 'controlPlaneLoadBalancing');
   const [vrrp] = balancing.at('enabled').text() === 'true' ? balancing.at('keepalived', 'vrrpInstances').items() : [];
   return [
@@ -65,17 +65,17 @@ function settingsOf(spec: Reading): FoundSetting[] {
   ];
 }
 
-const eachOnce = (bastions: readonly FoundBastion[]): FoundBastion[] => [
+const uniqueBastions = (bastions: readonly FoundBastion[]): FoundBastion[] => [
   ...new Map(bastions.map((one) => [`${one.address}:${one.port ?? ''}`, one])).values(),
 ];
 
-function bastionOf(place: Reading): FoundBastion[] {
-  const address = place.at('address').text();
-  const login = loginOf({ user: place.at('user').text(), keyFile: place.at('keyPath').text() });
-  return address === undefined ? [] : [{ address, port: place.at('port').text(), ...login }];
+function readBastion(section: Reading): FoundBastion[] {
+  const address = section.at('address').text();
+  const login = loginOf({ user: section.at('user').text(), keyFile: section.at('keyPath').text() });
+  return address === undefined ? [] : [{ address, port: section.at('port').text(), ...login }];
 }
 
-function hostOf(row: Reading, at: string, problems: Problem[]): FoundHost {
+function readHost(row: Reading, at: string, problems: Problem[]): FoundHost {
   const [ssh, openSsh] = [row.at('ssh'), row.at('openSSH')];
   const text = (key: string): string | undefined => ssh.at(key).text() ?? openSsh.at(key).text();
   const role = row.at('role').text() ?? '';
@@ -99,7 +99,7 @@ function hostOf(row: Reading, at: string, problems: Problem[]): FoundHost {
     taints: flag('taints'),
     roles,
     at,
-    // k0sctl has no passwords, and a usual place for its key
+    // k0sctl has no passwords, and a default key path
     ...loginOf({
       user: text('user'),
       keyFile: text('keyPath') ?? (ssh.at('user').text() === undefined ? undefined : '~/.ssh/id_rsa'),

@@ -31,8 +31,8 @@ export function readK3s(document: unknown): Read {
 /** The flags of a command line as the keys of config.yaml: `--tls-san a --tls-san=b`. */
 export function k3sFlags(line: string): Record<string, string[]> {
   const flags = new Map<string, string[]>();
-  const form = /(?:^|\s)--([a-z][\w-]*)(?:(?:=|\s+)(?!--)["']?(\{\{[^{}]*\}\}|[^\s"']+))?/g;
-  for (const [, name = '', value = 'true'] of line.slice(0, 8192).matchAll(form))
+  const pattern = /(?:^|\s)--([a-z][\w-]*)(?:(?:=|\s+)(?!--)["']?(\{\{[^{}]*\}\}|[^\s"']+))?/g;
+  for (const [, name = '', value = 'true'] of line.slice(0, 8192).matchAll(pattern))
     flags.set(name, [...(flags.get(name) ?? []), value]);
   return Object.fromEntries(flags);
 }

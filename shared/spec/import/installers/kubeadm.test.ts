@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from '../told.fixture.ts';
 
-test("the cluster's settings, and the master that the configuration is for; no token is shown", () => {
+test('reads the cluster settings and the master of an InitConfiguration, and shows no token', () => {
   const text = `
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: InitConfiguration
@@ -36,7 +36,7 @@ kind: KubeletConfiguration
   ]);
 });
 
-test('an endpoint that is a name or a node, and an invalid version', () => {
+test('accepts a DNS name as the endpoint, but skips a node address and an invalid version', () => {
   const text = (endpoint: string, version = 'stable') =>
     `apiVersion: kubeadm.k8s.io/v1beta3\nkind: ClusterConfiguration\nkubernetesVersion: ${version}\ncontrolPlaneEndpoint: "${endpoint}"\n`;
   const node = `---\napiVersion: kubeadm.k8s.io/v1beta3\nkind: InitConfiguration\nlocalAPIEndpoint: { advertiseAddress: 192.0.2.11 }\n`;

@@ -27,7 +27,7 @@ export const kubeadm: DocumentFormat = {
       ['keyAlgorithm', 'encryptionAlgorithm'],
       ['caDays', 'caCertificateValidityPeriod'],
       ['certificateDays', 'certificateValidityPeriod'],
-      // the same as sealos keeps it in ~/.sealos
+      // the same settings in the spelling that sealos stores in ~/.sealos
       ['kubernetes', 'KubernetesVersion'],
       ['endpointAddress', 'ControlPlaneEndpoint'],
       ['podSubnet', 'Networking', 'PodSubnet'],
@@ -41,12 +41,12 @@ export const kubeadm: DocumentFormat = {
       ...root.at('apiServer', 'extraArgs').flag('nodePorts', 'service-node-port-range'),
       ...root.at('nodeRegistration', 'kubeletExtraArgs').flag('kubeletDir', 'root-dir'),
     );
-    return { hosts: nodeOf(root), settings, left: root.rest(), problems: [] };
+    return { hosts: readMaster(root), settings, left: root.rest(), problems: [] };
   },
 };
 
 /** The master that an InitConfiguration or a JoinConfiguration is for. */
-function nodeOf(root: Reading): FoundHost[] {
+function readMaster(root: Reading): FoundHost[] {
   const address =
     root.at('localAPIEndpoint', 'advertiseAddress').text() ??
     root.at('controlPlane', 'localAPIEndpoint', 'advertiseAddress').text();

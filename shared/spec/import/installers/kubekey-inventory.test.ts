@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from '../told.fixture.ts';
 
-test('hosts by name, with roles from nested groups', () => {
+test('reads hosts by name, with roles from nested groups', () => {
   const text = `
 apiVersion: kubekey.kubesphere.io/v1
 kind: Inventory
@@ -29,7 +29,7 @@ spec:
   ]);
 });
 
-test("the configuration file contains the cluster's settings", () => {
+test('reads the cluster settings from the Config file', () => {
   const text = `
 apiVersion: kubekey.kubesphere.io/v1
 kind: Config

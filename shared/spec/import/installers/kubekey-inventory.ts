@@ -5,13 +5,13 @@ import { Inventory } from '../inventory.ts';
 import { Reading } from '../reading.ts';
 import { textOf, under } from '../yaml.ts';
 
-const isOf = (kind: string) => (document: unknown) =>
+const hasKind = (kind: string) => (document: unknown) =>
   textOf(under(document, 'apiVersion')) === 'kubekey.kubesphere.io/v1' && under(document, 'kind') === kind;
 
 /** KubeKey v4's `kind: Inventory`: hosts by name, and groups of them. */
 export const kubekeyInventory: DocumentFormat = {
   kind: 'kubekey-inventory',
-  recognises: isOf('Inventory'),
+  recognises: hasKind('Inventory'),
   read: (document) => {
     const root = Reading.of(document);
     for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();
@@ -22,30 +22,30 @@ export const kubekeyInventory: DocumentFormat = {
       .slice(0, limits.nodes + 1);
     rows.forEach(([name]) => inventory.host(name, ''));
     for (const [name, group] of root.at('spec', 'groups').entries()) {
-      const known = inventory.group(name);
+      const target = inventory.group(name);
       group
         .at('hosts')
         .texts()
-        .forEach((host) => known.hosts.add(host));
+        .forEach((host) => target.hosts.add(host));
       group
         .at('groups')
         .texts()
-        .forEach((child) => known.children.add(child));
+        .forEach((child) => target.children.add(child));
     }
-    const { nodes, assumed, left } = inventory.sorted();
+    const { nodes, assumed, left: skipped } = inventory.sorted();
     const hosts = rows.map(([name, row]) => {
       const connector = row.at('connector');
       connector.at('type').pass();
       const user = connector.at('user').text();
       const password = connector.at('password').secret();
       const host = connector.at('host').text();
-      const inside = row.at('internal_ipv4').text();
+      const internalAddress = row.at('internal_ipv4').text();
       return {
         name,
         // the host may be given by its name, or be the one that KubeKey runs on
-        address: [host, name, inside].find((one) => /^[\d.]+$/.test(one ?? '')) ?? host ?? '',
+        address: [host, name, internalAddress].find((one) => /^[\d.]+$/.test(one ?? '')) ?? host ?? '',
         port: connector.at('port').text() ?? '',
-        nodeAddress: inside ?? '',
+        nodeAddress: internalAddress ?? '',
         roles: nodes.get(name),
         assumed: assumed.get(name),
         at: `spec.hosts.${name}`,
@@ -58,14 +58,14 @@ export const kubekeyInventory: DocumentFormat = {
         }),
       };
     });
-    return { hosts: hosts.filter(({ name }) => nodes.has(name)), left: [...left, ...root.rest()], problems: [] };
+    return { hosts: hosts.filter(({ name }) => nodes.has(name)), left: [...skipped, ...root.rest()], problems: [] };
   },
 };
 
-/** The file that belongs to it, `kind: Config`: the cluster's settings. */
+/** KubeKey v4's `kind: Config`: the cluster's settings. */
 export const kubekeyConfig: DocumentFormat = {
   kind: 'kubekey',
-  recognises: isOf('Config'),
+  recognises: hasKind('Config'),
   read: (document) => {
     const root = Reading.of(document);
     for (const key of ['apiVersion', 'kind', 'metadata']) root.at(key).pass();

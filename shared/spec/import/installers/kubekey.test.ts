@@ -4,7 +4,7 @@ import { told } from '../told.fixture.ts';
 const cluster = (spec: string, version = 'v1alpha2') =>
   `apiVersion: kubekey.kubesphere.io/${version}\nkind: Cluster\nmetadata: { name: sample }\nspec:\n${spec}`;
 
-test('hosts, roles, labels, the endpoint, networks and the version', () => {
+test('reads hosts, roles, labels, the endpoint, networks and the version', () => {
   const text = cluster(`
   hosts:
   - {name: node1, address: 172.16.0.2, internalAddress: 172.16.0.2, port: 8022, user: ubuntu, password: "Qcloud@123"}
@@ -53,7 +53,7 @@ test('passwords keep the text that was written, even if YAML reads a number', ()
   expect(all).toContain('left host n9: not-listed');
 });
 
-test('from two documents, the cluster is read and the other is listed; from dual stack, IPv4 is used', () => {
+test('reads the Cluster document and lists the other one, and takes IPv4 from a dual-stack value', () => {
   const text = `${cluster(`
   hosts: [{name: m1, address: 192.0.2.11, internalAddress: "10.0.0.11,2001:db8::11"}]
   roleGroups: { control-plane: [m1], worker: [m1] }
@@ -74,7 +74,7 @@ metadata: { name: ks-installer }
   ]);
 });
 
-test('hosts that are only an image registry or etcd are listed, but are no nodes', () => {
+test('skips hosts that only run a registry or etcd', () => {
   const text = cluster(`
   hosts: [{name: m1, address: 192.0.2.11}, {name: harbor, address: 192.0.2.31}, {name: e1, address: 192.0.2.41}, {name: x, address: 192.0.2.51}]
   roleGroups: { etcd: [e1], control-plane: [m1], registry: [harbor] }
@@ -101,7 +101,7 @@ test("the cluster's name is its DNS domain only in earlier versions", () => {
   expect(domain('clusterName: prod-a')).toEqual([isUnused]);
 });
 
-test('a private key may be most of the file', () => {
+test('recognises a file that mostly consists of a private key', () => {
   const lines = Array.from({ length: 25 }, () => 'b3BlbnNzaC1rZXk');
   const key = ['-----BEGIN OPENSSH PRIVATE KEY-----', ...lines, '-----END OPENSSH PRIVATE KEY-----'];
   const text = cluster(`  hosts:

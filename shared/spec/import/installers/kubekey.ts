@@ -16,20 +16,20 @@ export const kubekey: DocumentFormat = {
   read: readCluster,
 };
 
-/** A part of such a file, as people paste it: the rows of `hosts`, or with what stands beside or above them. */
+/** A pasted fragment of a KubeKey configuration: the rows of `hosts`, alone or with their sibling or parent keys. */
 export const kubekeyRows: DocumentFormat = {
   kind: 'kubekey',
   recognises: (document) => {
-    const spec = under(wholeOf(document), 'spec');
+    const spec = under(completeDocument(document), 'spec');
     const rows = listOf(under(spec, 'hosts'));
     // a name and an address alone could be of any tool, with its roles in a key that is not read
-    const isOwn = rows.some((row) => isMap(row) && 'internalAddress' in row) || isMap(under(spec, 'roleGroups'));
-    return isOwn && rows.length > 0 && rows.every((row) => isMap(row) && 'address' in row);
+    const isKubeKey = rows.some((row) => isMap(row) && 'internalAddress' in row) || isMap(under(spec, 'roleGroups'));
+    return isKubeKey && rows.length > 0 && rows.every((row) => isMap(row) && 'address' in row);
   },
-  read: (document) => readCluster(wholeOf(document)),
+  read: (document) => readCluster(completeDocument(document)),
 };
 
-const wholeOf = (part: unknown): unknown =>
+const completeDocument = (part: unknown): unknown =>
   Array.isArray(part) ? { spec: { hosts: part } } : under(part, 'spec') === undefined ? { spec: part } : part;
 
 function readCluster(document: unknown): Read {
@@ -45,12 +45,12 @@ function readCluster(document: unknown): Read {
   const names = rows.map((row) => row.at('name').text() ?? '');
   names.forEach((name) => inventory.host(name, ''));
   for (const [group, members] of spec.at('roleGroups').entries())
-    for (const name of members.texts().flatMap(namesOf)) inventory.group(group).hosts.add(name);
-  const { nodes, assumed, left: untaken } = inventory.sorted();
-  const addresses: SkippedItem[] = [];
+    for (const name of members.texts().flatMap(expandMember)) inventory.group(group).hosts.add(name);
+  const { nodes, assumed, left: skipped } = inventory.sorted();
+  const skippedAddresses: SkippedItem[] = [];
   const hosts = rows.flatMap((row, i) => {
     const name = names[i] ?? '';
-    const host = hostOf(row, name, nodes.get(name), addresses);
+    const host = readHost(row, name, nodes.get(name), skippedAddresses);
     return nodes.has(name) ? [{ ...host, assumed: assumed.get(name), at: `spec.hosts[${i}]` }] : [];
   });
   const settings = root.settings([
@@ -81,32 +81,33 @@ function readCluster(document: unknown): Read {
     ...spec.at('kubernetes', 'apiserverArgs').flag('nodePorts', 'service-node-port-range'),
     ...spec.at('kubernetes', 'kubeletArgs').flag('kubeletDir', 'root-dir'),
   );
-  return { hosts, settings, left: [...untaken, ...addresses, ...root.rest()], problems: [] };
+  return { hosts, settings, left: [...skipped, ...skippedAddresses, ...root.rest()], problems: [] };
 }
 
-/** Where the DNS domain is. Earlier versions had it as the cluster's name, which may also be just a name. */
+/** The key with the DNS domain. Earlier versions used `clusterName`, which may also be just a name. */
 function domainKeys(kubernetes: unknown): string[] {
   if (textOf(under(kubernetes, 'dnsDomain')) !== undefined) return ['dnsDomain'];
   return textOf(under(kubernetes, 'clusterName'))?.includes('.') ? ['clusterName'] : [];
 }
 
 /** The members of a group; one entry may be a range: `node[1:3]`. */
-function namesOf(member: string): readonly string[] {
+function expandMember(member: string): readonly string[] {
   const expanded = expand(member, limits.nodes);
   return 'all' in expanded ? expanded.all : [member];
 }
 
-function hostOf(row: Reading, name: string, roles: Roles | undefined, untaken: SkippedItem[]): FoundHost {
+function readHost(row: Reading, name: string, roles: Roles | undefined, skipped: SkippedItem[]): FoundHost {
   // after a comma, there may be a second internal address for IPv6
-  const inside = (row.at('internalAddress').text() ?? '').split(/[\s,]+/).filter(Boolean);
-  if (inside.some((address) => address.includes(':'))) untaken.push(left('setting', `${name}: internalAddress`, 'ipv6'));
+  const internalAddresses = (row.at('internalAddress').text() ?? '').split(/[\s,]+/).filter(Boolean);
+  if (internalAddresses.some((address) => address.includes(':')))
+    skipped.push(left('setting', `${name}: internalAddress`, 'ipv6'));
   const user = row.at('user').text();
   const password = row.at('password').secret();
   return {
     name,
     address: row.at('address').text() ?? '',
     port: row.at('port').text() ?? '',
-    nodeAddress: inside.find((address) => !address.includes(':')) ?? '',
+    nodeAddress: internalAddresses.find((address) => !address.includes(':')) ?? '',
     labels: labelsIn(row.at('labels').whole()),
     roles,
     ...loginOf({

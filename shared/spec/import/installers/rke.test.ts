@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from '../told.fixture.ts';
 
-test('nodes with lists of roles, the bastion, networks and the version', () => {
+test('reads nodes with their roles, the bastion, networks and the version', () => {
   const text = `
 nodes:
 - { address: 192.0.2.11, internal_address: 10.0.0.11, user: rke, role: [controlplane, etcd], hostname_override: m1, port: "22" }

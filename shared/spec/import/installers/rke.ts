@@ -14,22 +14,24 @@ export const rke: DocumentFormat = {
   recognises: (document) => listOf(under(document, 'nodes')).some((node) => isMap(node) && 'address' in node && 'role' in node),
   read: (document) => {
     const root = Reading.of(document);
-    const said = loginAt(root);
-    // RKE has no passwords, and a usual place for its key
-    const common = [said.key, said.keyFile, said.agent].some(Boolean) ? said : { ...said, keyFile: '~/.ssh/id_rsa' };
+    const clusterLogin = readLogin(root);
+    // RKE has no passwords, and a default key path
+    const common = [clusterLogin.key, clusterLogin.keyFile, clusterLogin.agent].some(Boolean)
+      ? clusterLogin
+      : { ...clusterLogin, keyFile: '~/.ssh/id_rsa' };
     const rows = root
       .at('nodes')
       .items()
       .slice(0, limits.nodes + 1);
-    const named = rows.map(
+    const rowsByName = rows.map(
       (row, i) => [row.at('hostname_override').text() ?? row.at('address').text() ?? `nodes[${i}]`, row] as const,
     );
-    const { nodes, left } = sortedBy(
-      new Map(named.map(([name, row]) => [name, nodeRolesOf(row.at('role').texts().join(',')) ?? new Set()])),
+    const { nodes, left: skipped } = sortedBy(
+      new Map(rowsByName.map(([name, row]) => [name, nodeRolesOf(row.at('role').texts().join(',')) ?? new Set()])),
     );
-    const hosts = named.map(([name, row], i) => {
+    const hosts = rowsByName.map(([name, row], i) => {
       const hostname = row.at('hostname_override').text() ?? '';
-      const own = loginAt(row);
+      const nodeLogin = readLogin(row);
       return {
         name,
         hostname,
@@ -40,7 +42,9 @@ export const rke: DocumentFormat = {
         taints: taintsIn(row.at('taints').whole()),
         roles: nodes.get(name),
         at: `nodes[${i}]`,
-        ...loginOf(own.key === undefined && own.keyFile === undefined ? { ...common, user: own.user } : own),
+        ...loginOf(
+          nodeLogin.key === undefined && nodeLogin.keyFile === undefined ? { ...common, user: nodeLogin.user } : nodeLogin,
+        ),
       };
     });
     const bastion = root.at('bastion_host');
@@ -72,17 +76,17 @@ export const rke: DocumentFormat = {
     settings.push(...(registry?.at('url').setting('registry') ?? []));
     return {
       hosts: hosts.filter(({ name }) => nodes.has(name)),
-      bastions: address === undefined ? [] : [{ address, port: bastion.at('port').text(), ...loginOf(loginAt(bastion)) }],
+      bastions: address === undefined ? [] : [{ address, port: bastion.at('port').text(), ...loginOf(readLogin(bastion)) }],
       settings,
-      left: [...left, ...root.rest()],
+      left: [...skipped, ...root.rest()],
       problems: [],
     };
   },
 };
 
-const loginAt = (place: Reading): FoundLogin => ({
-  user: place.at('user').text(),
-  key: place.at('ssh_key').secret(),
-  keyFile: place.at('ssh_key_path').text(),
-  ...(place.at('ssh_agent_auth').text() === 'true' && { agent: true }),
+const readLogin = (section: Reading): FoundLogin => ({
+  user: section.at('user').text(),
+  key: section.at('ssh_key').secret(),
+  keyFile: section.at('ssh_key_path').text(),
+  ...(section.at('ssh_agent_auth').text() === 'true' && { agent: true }),
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { told } from '../told.fixture.ts';
 
-test('addresses by role, one login, and the settings in the kubeadm documents after it', () => {
+test('reads addresses by role, the common login, and the settings of embedded kubeadm documents', () => {
   const text = `
 apiVersion: apps.sealos.io/v1beta1
 kind: Cluster

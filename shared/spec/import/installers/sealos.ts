@@ -2,7 +2,7 @@ import type { DocumentFormat } from '../format.ts';
 import { limits } from '../../../model/limits.ts';
 import { loginOf, type FoundHost, type FoundLogin, type FoundSetting } from '../found.ts';
 import { sortedBy } from '../inventory.ts';
-import { left as untaken } from '../left.ts';
+import { left } from '../left.ts';
 import { Reading } from '../reading.ts';
 import { nodeRolesOf } from '../roles.ts';
 import { textOf, under } from '../yaml.ts';
@@ -18,7 +18,7 @@ export const sealos: DocumentFormat = {
     root.at('apiVersion').pass();
     root.at('kind').pass();
     const common = root.at('spec', 'ssh');
-    const login = loginAt(common);
+    const login = readLogin(common);
     const port = common.at('port').text() ?? '';
     const rows = [
       ...root
@@ -32,36 +32,36 @@ export const sealos: DocumentFormat = {
       }),
     ]
       .flatMap(({ row, ips, roles, at }) => {
-        // a host may have roles of its own: `[node, db]`
-        const duties = new Set(roles.flatMap((role) => [...(nodeRolesOf(role) ?? [])]));
-        const own = row.at('ssh');
-        const ownLogin = loginOf(loginAt(own)).login;
-        const ownPort = own.at('port').text();
+        // a host may have custom roles: `[node, db]`
+        const hostRoles = new Set(roles.flatMap((role) => [...(nodeRolesOf(role) ?? [])]));
+        const hostSsh = row.at('ssh');
+        const hostLogin = loginOf(readLogin(hostSsh)).login;
+        const hostPort = hostSsh.at('port').text();
         return ips.texts().map((ip) => {
-          const [, address = ip, typed] = /^([^:]+|\[.+\]):(\d+)$/.exec(ip) ?? [];
+          const [, address = ip, inlinePort] = /^([^:]+|\[.+\]):(\d+)$/.exec(ip) ?? [];
           const host = {
             address,
-            port: typed ?? ownPort ?? port,
+            port: inlinePort ?? hostPort ?? port,
             at,
-            ...loginOf({ ...login, ...ownLogin }),
+            ...loginOf({ ...login, ...hostLogin }),
           };
-          return { host, duties };
+          return { host, hostRoles };
         });
       })
       .slice(0, limits.nodes + 1);
-    const { nodes, left } = sortedBy(new Map(rows.map(({ host, duties }) => [host.address, duties])));
+    const { nodes, left: skipped } = sortedBy(new Map(rows.map(({ host, hostRoles }) => [host.address, hostRoles])));
     const hosts = rows.flatMap(({ host }): FoundHost[] =>
       nodes.has(host.address) ? [{ ...host, roles: nodes.get(host.address) }] : [],
     );
-    const images = root.at('spec', 'image').texts().map(settingOfImage);
+    const images = root.at('spec', 'image').texts().map(imageToSetting);
     const settings = [...root.settings([['name', 'metadata', 'name']]), ...images.flatMap((one) => one ?? [])];
-    const others = images.includes(undefined) ? [untaken('setting', 'spec.image', 'unused')] : [];
-    return { hosts, settings, left: [...left, ...others, ...root.rest()], problems: [] };
+    const others = images.includes(undefined) ? [left('setting', 'spec.image', 'unused')] : [];
+    return { hosts, settings, left: [...skipped, ...others, ...root.rest()], problems: [] };
   },
 };
 
 /** sealos installs Kubernetes, the CNI and add-ons from an image each. */
-function settingOfImage(image: string): FoundSetting | undefined {
+function imageToSetting(image: string): FoundSetting | undefined {
   const [, name = '', tag = ''] = /([\w-]+)(?::([^/]+))?$/.exec(image) ?? [];
   const from = 'spec.image';
   if (/^kubernetes(-\w+)?$/.test(name) && tag.startsWith('v')) return { field: 'kubernetes', value: tag, from };
@@ -69,11 +69,11 @@ function settingOfImage(image: string): FoundSetting | undefined {
   return name === 'metrics-server' ? { field: 'metricsServer', value: 'true', from } : undefined;
 }
 
-function loginAt(place: Reading): FoundLogin {
+function readLogin(section: Reading): FoundLogin {
   const login = {
-    user: place.at('user').text(),
-    password: place.at('passwd').secret(),
-    keyFile: place.at('pk').text(),
+    user: section.at('user').text(),
+    password: section.at('passwd').secret(),
+    keyFile: section.at('pk').text(),
   };
   return Object.fromEntries(Object.entries(login).filter(([, value]) => value !== undefined));
 }

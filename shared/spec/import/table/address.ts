@@ -4,10 +4,10 @@ import { plain } from '../../draft/lists.ts';
 export const looksLikeAddress = (cell: string): boolean =>
   /^([^\s@]+@)?\d{1,3}(\.\d{1,3}){2}\.[\d[][^\s\p{L}(,;]*(?:$|[\s(]|[,;]\s*(?:$|\d+\.|[\da-f]*:))/iu.test(plain(cell));
 
-/** The parts of an address with additions: `root@10.0.0.11:2222`, `10.0.0.11/24`, `10.0.0.11 (management)`. */
+/** Splits an annotated address: `root@10.0.0.11:2222`, `10.0.0.11/24`, `10.0.0.11 (management)`. */
 export function partsOfAddress(cell: string) {
-  const form = /^(?:([^\s@]+)@)?(\d{1,3}(?:\.\d{1,3}){3})(?::(\d{1,5}))?(?:\/\d{1,2})?\s*(?:\([^()]*\))?$/;
-  const [, user, address, port] = form.exec(plain(cell)) ?? [];
+  const pattern = /^(?:([^\s@]+)@)?(\d{1,3}(?:\.\d{1,3}){3})(?::(\d{1,5}))?(?:\/\d{1,2})?\s*(?:\([^()]*\))?$/;
+  const [, user, address, port] = pattern.exec(plain(cell)) ?? [];
   return address === undefined ? undefined : { user, address, port };
 }
 

@@ -5,7 +5,7 @@ import { address, hostname, interfaceName, path, port } from '../../../model/sca
 import { problem, type Problem } from '../../../problems/problem.ts';
 import type { Column } from './columns.ts';
 
-const forms: Partial<Record<Column, readonly [format: Format, schema: z.ZodType]>> = {
+const columnFormats: Partial<Record<Column, readonly [format: Format, schema: z.ZodType]>> = {
   address: ['address', address],
   nodeAddress: ['address', address],
   port: ['port', port],
@@ -14,18 +14,18 @@ const forms: Partial<Record<Column, readonly [format: Format, schema: z.ZodType]
   storageRoot: ['path', path],
 };
 
-/** What is wrong with a cell; `value` is one value of a range in it. Columns with secrets are not checked. */
+/** Validates a cell, or one value of a range in it. Columns with secrets are not checked. */
 export function wrongCell(column: Column, value: string, at: string): Problem[] {
-  const wrong = (found: string, format: Format) => problem('import.value', { at, found: found.slice(0, 80), format });
-  if (column === 'labels') return readLabels(value).wrong.map((entry) => wrong(entry, 'labels'));
-  if (column === 'taints') return readTaints(value).wrong.map((entry) => wrong(entry, 'taints'));
-  const [format, schema] = forms[column] ?? [];
+  const invalid = (found: string, format: Format) => problem('import.value', { at, found: found.slice(0, 80), format });
+  if (column === 'labels') return readLabels(value).wrong.map((entry) => invalid(entry, 'labels'));
+  if (column === 'taints') return readTaints(value).wrong.map((entry) => invalid(entry, 'taints'));
+  const [format, schema] = columnFormats[column] ?? [];
   if (!format || !schema) return [];
-  const typed = column === 'port' ? wholeNumber(value) : plain(value);
-  return schema.safeParse(typed).success ? [] : [wrong(value, format)];
+  const normalized = column === 'port' ? wholeNumber(value) : plain(value);
+  return schema.safeParse(normalized).success ? [] : [invalid(value, format)];
 }
 
-/** A whole number without a spreadsheet's format: `22.0`, `2,222`, `2.2E+01`, `'22`, `="22"`. */
+/** Strips a spreadsheet's formatting from an integer: `22.0`, `2,222`, `2.2E+01`, `'22`, `="22"`. */
 export const unformatted = (text: string): string =>
   plain(text)
     .replace(/^'|^="(.*)"$/, '$1')

@@ -19,8 +19,7 @@ export const columns = [
 export type Column = (typeof columns)[number];
 
 /**
- * Headings that people use for them, in lower case without spaces and punctuation. The first two are those of Barque's own
- * template.
+ * The known headers of each column, in lower case without spaces and punctuation. The first two are those of Barque's template.
  */
 export const titles: Readonly<Record<Column, readonly string[]>> = {
   name: [
@@ -119,17 +118,17 @@ export const titles: Readonly<Record<Column, readonly string[]>> = {
   ],
 };
 
-const byTitle = new Map(columns.flatMap((column) => titles[column].map((title) => [title, column] as const)));
+const columnByHeader = new Map(columns.flatMap((column) => titles[column].map((header) => [header, column] as const)));
 
-/** The column with this heading, if it is known. */
-export function columnOf(title: string): Column | undefined {
-  const words = plain(title)
+/** Finds the column for a header, if it is known. */
+export function columnOf(header: string): Column | undefined {
+  const normalized = plain(header)
     .toLowerCase()
     .replace(/\(.*\)$/, '')
     .replace(/[\s_.:*/-]/g, '')
     // `内网IP地址`
     .replace(/ip地址$/, 'ip');
   // `SSH用户`, `系统密码`, `登陆账号`
-  const login = byTitle.get(words.replace(/^(?:ssh|操作系统|系统|服务器|主机|虚拟机|登[录陆]|os)+/, ''));
-  return byTitle.get(words) ?? (login === 'user' || login === 'password' || login === 'port' ? login : undefined);
+  const login = columnByHeader.get(normalized.replace(/^(?:ssh|操作系统|系统|服务器|主机|虚拟机|登[录陆]|os)+/, ''));
+  return columnByHeader.get(normalized) ?? (login === 'user' || login === 'password' || login === 'port' ? login : undefined);
 }

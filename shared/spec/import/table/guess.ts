@@ -6,27 +6,28 @@ import { isIpv6, looksLikeAddress } from './address.ts';
 import type { Column } from './columns.ts';
 import { isRowNumber, type Cell, type Row, type SortedRow } from './row.ts';
 
-// Without titles, a cell may be anything, even a password. So only what is clear from its form and its place is used: a name stands
-// before the address or right after it, and a user is a usual one or has a password after it. Everything else is reported.
+// Without a header row, a cell may be anything, even a password. So a cell is only used if its format and position are
+// unambiguous: a name comes before the address or right after it, and a user is a well-known one or is followed by a password.
+// Everything else is reported.
 
 /** A row may have a few other cells, such as the memory. A sentence with an address in it has more. */
-const mostUnknown = 4;
+const maxUnknownCells = 4;
 
 /** A filled cell; `role` is what it means as a role. */
 interface Word extends Cell {
   readonly role: Roles | undefined;
 }
-/** `master`; but `master1` and `k8s-master` may be names. */
+/** Whether a word can only be a role, as `master`. `master1` and `k8s-master` may be names. */
 const isOnlyRole = ({ text, role }: Word): boolean => role !== undefined && !/\d/.test(text);
-/** Smaller numbers are processors or memory. */
+/** Smaller numbers are CPU counts or memory sizes. */
 const isPort = ({ text }: Cell): boolean => /^(22|\d{3,5})(\.0+)?$/.test(plain(text));
-const isUsualUser = (text: string): boolean =>
+const isWellKnownUser = (text: string): boolean =>
   /^(root|admin|administrator|ubuntu|centos|debian|rocky|ops|deploy|kylin|uos|ec2-user)$/.test(text);
 /** A word with small and capital letters is more likely a password. */
 const looksLikeName = ({ text }: Cell): boolean =>
   /^[a-z][\w.:[\]-]*$/i.test(text) && (text === text.toLowerCase() || text === text.toUpperCase());
 
-/** Other words may be users, such as `ansible`. */
+/** Whether an unused word is a remark about the host. Other words, such as `ansible`, may be users. */
 const isRemark = (text: string): boolean => /\p{Script=Han}|^\W?vip\W?$/iu.test(text);
 
 /** Whether two words are a user and a password. `hunter2` is no user, because numbers are usual in passwords. */
@@ -46,17 +47,17 @@ interface Parts {
 }
 
 /** The filled cells of a row, without its number and without a comment at its end. Without an address, it is no host. */
-function partsOf({ cells, at }: Row): Parts | undefined {
+function splitRow({ cells, at }: Row): Parts | undefined {
   // after a user, `#` may begin a password
   const isComment = (text: string, i: number) =>
-    text === '#' || (text.startsWith('#') && !/@/.test(cells[i - 1] ?? '') && !isUsualUser(cells[i - 1] ?? ''));
+    text === '#' || (text.startsWith('#') && !/@/.test(cells[i - 1] ?? '') && !isWellKnownUser(cells[i - 1] ?? ''));
   const comment = cells.findIndex(isComment);
   const all = cells
     .slice(0, comment === -1 ? cells.length : comment)
     .map((text, i) => ({ text: text.replace(/\s#\s.*$/, ''), at: at(i) }))
     .filter(({ text }) => text !== '');
-  const form = all.some(({ text }) => looksLikeAddress(text)) ? looksLikeAddress : isIpv6;
-  const isAddress = all.map(({ text }) => form(text));
+  const isAddressCell = all.some(({ text }) => looksLikeAddress(text)) ? looksLikeAddress : isIpv6;
+  const isAddress = all.map(({ text }) => isAddressCell(text));
   const first = isAddress.indexOf(true);
   if (first === -1) return undefined;
   const words = all.map((cell): Word => ({ ...cell, role: rolesOf(cell.text) }));
@@ -67,9 +68,9 @@ function partsOf({ cells, at }: Row): Parts | undefined {
   };
 }
 
-/** What the whole list tells about the words that stand where names may be. */
-interface Habits {
-  /** Words in several rows are no names: these differ. */
+/** The conventions of the whole list for the words that may be names. */
+interface Conventions {
+  /** Words that occur in several rows, and therefore are not names. */
   readonly repeated: ReadonlySet<string>;
   /** Whether words such as `master` are names too: next to `node1` they are, but not if one is repeated. */
   readonly areRolesNames: boolean;
@@ -77,9 +78,9 @@ interface Habits {
   readonly hasSeveral: boolean;
 }
 
-function habitsOf(rows: readonly Parts[]): Habits {
+function inferConventions(rows: readonly Parts[]): Conventions {
   const words = rows.flatMap(({ before, after }) =>
-    before.length > 0 ? before.slice(0, 1) : after.filter((word) => word.role === undefined || word === placeOfName(after)),
+    before.length > 0 ? before.slice(0, 1) : after.filter((word) => word.role === undefined || word === nameCandidate(after)),
   );
   const last = new Map(words.map(({ text }, i) => [text, i]));
   const repeated = words.filter(({ text }, i) => last.get(text) !== i);
@@ -93,83 +94,87 @@ function habitsOf(rows: readonly Parts[]): Habits {
 }
 
 /** The word after the address that may be the name: the first one, or the second one after a role. */
-function placeOfName(after: readonly Word[]): Word | undefined {
+function nameCandidate(after: readonly Word[]): Word | undefined {
   const [first, second] = after.filter((word) => !isPort(word));
   return first && second && isOnlyRole(first) && !isOnlyRole(second) ? second : first;
 }
 
-/** Sorts the cells of rows without titles. The result is undefined for a row that is no host. */
+/** Creates a function that guesses the columns of a row without a header. It returns undefined for a row that is not a host. */
 export function guesserFor(rows: readonly Row[]): (row: Row) => SortedRow | undefined {
-  const habits = habitsOf(rows.slice(0, limits.nodes).flatMap((row) => partsOf(row) ?? []));
+  const conventions = inferConventions(rows.slice(0, limits.nodes).flatMap((row) => splitRow(row) ?? []));
   return (row) => {
-    const parts = partsOf(row);
-    const sorted = parts && guessed(parts, habits);
-    return sorted && sorted.unknown.length <= mostUnknown ? sorted : undefined;
+    const parts = splitRow(row);
+    const mapped = parts && guessColumns(parts, conventions);
+    return mapped && mapped.unknown.length <= maxUnknownCells ? mapped : undefined;
   };
 }
 
-function guessed({ addresses, before, after }: Parts, habits: Habits): SortedRow {
+function guessColumns({ addresses, before, after }: Parts, conventions: Conventions): SortedRow {
   const cells = new Map<Column, Cell>();
-  const open = new Set([...addresses, ...before, ...after]);
-  const take = (column: Column, word: Word | undefined): void => {
-    if (word && open.delete(word)) cells.set(column, word);
+  const unassigned = new Set([...addresses, ...before, ...after]);
+  const assign = (column: Column, word: Word | undefined): void => {
+    if (word && unassigned.delete(word)) cells.set(column, word);
   };
-  take('address', addresses[0]);
-  take('nodeAddress', addresses[1]);
+  assign('address', addresses[0]);
+  assign('nodeAddress', addresses[1]);
 
-  const user = after.find(({ text }) => isUsualUser(text));
+  const user = after.find(({ text }) => isWellKnownUser(text));
   const [toUser, fromUser] = user ? [after.slice(0, after.indexOf(user)), after.slice(after.indexOf(user) + 1)] : [after, []];
-  take('port', toUser.find(isPort));
-  take('user', user);
+  assign('port', toUser.find(isPort));
+  assign('user', user);
   // `root master` is a role, `root master123` a password
   const isPassword = ({ text, role }: Word) => role === undefined || /\d$/.test(text);
-  take('password', fromUser.find(isPassword));
+  assign('password', fromUser.find(isPassword));
 
   const isUserAtAddress = addresses[0]?.text.includes('@') === true;
-  const takeUnusualUser = (): void => {
-    const [first, second, ...others] = after.filter((word) => open.has(word) && word.role === undefined);
+  const assignOtherUser = (): void => {
+    const [first, second, ...others] = after.filter((word) => unassigned.has(word) && word.role === undefined);
     const areTogether = first && second && others.length === 0 && after[after.indexOf(first) + 1] === second;
     if (user || isUserAtAddress || !areTogether) return;
     if (!areLogin(first, second, before.length > 0 || cells.has('name'))) return;
-    take('user', first);
-    take('password', second);
+    assign('user', first);
+    assign('password', second);
   };
-  takeUnusualUser();
-  take('name', before.length > 0 ? nameBefore(before, habits) : nameAfter(after, isUserAtAddress, habits));
-  takeUnusualUser();
+  assignOtherUser();
+  assign('name', before.length > 0 ? nameBefore(before, conventions) : nameAfter(after, isUserAtAddress, conventions));
+  assignOtherUser();
 
   const words = [...before, ...after];
-  const isOpenRole = (word: Word) => open.has(word) && word.role !== undefined;
-  const at = words.findIndex(isOpenRole);
-  // `master worker` stands in two cells
-  const [role, ...more] = words.slice(at, at + 2).filter(isOpenRole);
-  take('roles', role);
+  const isUnassignedRole = (word: Word) => unassigned.has(word) && word.role !== undefined;
+  const at = words.findIndex(isUnassignedRole);
+  // `master worker` spans two cells
+  const [role, ...more] = words.slice(at, at + 2).filter(isUnassignedRole);
+  assign('roles', role);
   if (role) cells.set('roles', { ...role, text: [role, ...more].map(({ text }) => text).join(' ') });
-  more.forEach((word) => open.delete(word));
+  more.forEach((word) => unassigned.delete(word));
 
   // `root@10.0.0.11 password`
   if (isUserAtAddress && !user)
-    take(
+    assign(
       'password',
       toUser.find((word) => !isPort(word)),
     );
-  return { cells, unknown: [...open].map((word) => word.at), remarks: [...open].map(({ text }) => text).filter(isRemark) };
+  return {
+    cells,
+    unknown: [...unassigned].map((word) => word.at),
+    remarks: [...unassigned].map(({ text }) => text).filter(isRemark),
+  };
 }
 
 /** The name among the cells before the address, of which one may be the role. */
-const nameBefore = (before: readonly Word[], { areRolesRepeated }: Habits): Word | undefined =>
+const nameBefore = (before: readonly Word[], { areRolesRepeated }: Conventions): Word | undefined =>
   before.find((cell) => !isOnlyRole(cell)) ?? (areRolesRepeated ? undefined : before[0]);
 
 /** The name after the address: `10.0.0.11 master1 master`. */
-function nameAfter(after: readonly Word[], isUserAtAddress: boolean, habits: Habits): Word | undefined {
-  const word = placeOfName(after);
-  if (word === undefined || habits.repeated.has(word.text)) return undefined;
+function nameAfter(after: readonly Word[], isUserAtAddress: boolean, conventions: Conventions): Word | undefined {
+  const word = nameCandidate(after);
+  if (word === undefined || conventions.repeated.has(word.text)) return undefined;
   const at = after.indexOf(word);
   const [previous, next] = [after[at - 1], after[at + 1]];
-  if (isOnlyRole(word)) return habits.areRolesNames || word.role === next?.role ? word : undefined;
+  if (isOnlyRole(word)) return conventions.areRolesNames || word.role === next?.role ? word : undefined;
   if (word.role !== undefined) return word;
   // after a role, or after `root@10.0.0.11`, it may be a password
   const isSure =
-    previous?.role === undefined ? !isUserAtAddress || next?.role !== undefined : !isUserAtAddress && habits.hasSeveral;
+    previous?.role === undefined ? !isUserAtAddress || next?.role !== undefined : !isUserAtAddress && conventions.hasSeveral;
   return isSure && looksLikeName(word) ? word : undefined;
 }

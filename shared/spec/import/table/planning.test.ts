@@ -6,9 +6,9 @@ const read = (...rows: readonly string[]): string[] =>
     .slice(1)
     .filter((line) => !line.startsWith('left column'));
 
-const titles = '主机名 | IP | 说明 | 软件';
+const header = '主机名 | IP | 说明 | 软件';
 const nodes = ['a1 | 192.0.2.11 | Master节点 | etcd、haproxy、VIP', 'b1 | 192.0.2.21 | Node节点 | kubelet'];
-const taken = ['a1 master address=192.0.2.11', 'b1 worker address=192.0.2.21'];
+const nodeLines = ['a1 master address=192.0.2.11', 'b1 worker address=192.0.2.21'];
 
 test.each([
   ['controller | 192.0.2.9 | 控制节点 | ansible', 'left host controller: deployer'],
@@ -24,12 +24,12 @@ test.each([
   ['Pod网段 | 10.200.0.0/16', 'podSubnet: 10.200.0.0/16'],
   ['网络插件 | Calico', 'cni: calico'],
   ['合计 | 2 台', 'left line 4: not-understood'],
-  [titles, 'left line 4: not-understood'],
-])('a row that is no node: %s', (row, line) => {
-  expect(read(titles, ...nodes, row)).toEqual([...taken, line]);
+  [header, 'left line 4: not-understood'],
+])('recognises a row that is not a node: %s', (row, line) => {
+  expect(read(header, ...nodes, row)).toEqual([...nodeLines, line]);
 });
 
-test('a VIP may have a column, or stand in a list without titles', () => {
+test('reads a VIP from its own column, or from a list without a header', () => {
   expect(read('主机名 | IP | VIP', 'master1 | 192.0.2.11 | 192.0.2.10', 'master2 | 192.0.2.12 | 192.0.2.10').at(-1)).toBe(
     'endpointAddress: 192.0.2.10',
   );
@@ -39,14 +39,14 @@ test('a VIP may have a column, or stand in a list without titles', () => {
   ]);
 });
 
-test('a remark that most rows have says nothing about one of them', () => {
+test('ignores a remark that most rows share', () => {
   expect(read('name | ip | made by', 'a | 192.0.2.11 | ansible', 'b | 192.0.2.12 | ansible')).toEqual([
     'a worker address=192.0.2.11',
     'b worker address=192.0.2.12',
   ]);
 });
 
-test('host names below the title for roles are names and roles', () => {
+test('reads host names in the role column as both names and roles', () => {
   expect(read('角色 | IP地址', 'k8s-master01 | 192.0.2.11', 'k8s-node01 | 192.0.2.21', 'agent2 | 192.0.2.22')).toEqual([
     'k8s-master01 master address=192.0.2.11',
     'k8s-node01 worker address=192.0.2.21',
@@ -54,21 +54,24 @@ test('host names below the title for roles are names and roles', () => {
   ]);
 });
 
-test('one row may stand for several nodes', () => {
+test('expands a row with ranges into several nodes', () => {
   expect(read('主机名 | IP | 说明', 'cp01 ~ 02 | 192.0.2.11 ~ 12 | master节点 * 2')).toEqual([
     'cp01 master address=192.0.2.11',
     'cp02 master address=192.0.2.12',
   ]);
 });
 
-test.each(['2222.0', '2222,00', '2,222', '2.222', '2.222E+03', "'2222"])('a spreadsheet may write a port as %s', (port) => {
-  expect(told(`name;address;port;role\nm1;192.0.2.11;22.0;master\nw1;192.0.2.21;${port};worker`).slice(1)).toEqual([
-    'm1 master address=192.0.2.11',
-    'w1 worker address=192.0.2.21 port=2222',
-  ]);
-});
+test.each(['2222.0', '2222,00', '2,222', '2.222', '2.222E+03', "'2222"])(
+  'accepts a port that a spreadsheet formats as %s',
+  (port) => {
+    expect(told(`name;address;port;role\nm1;192.0.2.11;22.0;master\nw1;192.0.2.21;${port};worker`).slice(1)).toEqual([
+      'm1 master address=192.0.2.11',
+      'w1 worker address=192.0.2.21 port=2222',
+    ]);
+  },
+);
 
-test('a fraction is no port, and the colours of a terminal are no text', () => {
+test('rejects a fractional port, and strips ANSI colours', () => {
   expect(told('name,ip,port\nm1,192.0.2.11,22.5')).toContain('import.value 2 22.5 port');
   expect(told('m1 192.0.2.11 \u001b[32mmaster\u001b[0m').slice(1)).toEqual(['m1 master address=192.0.2.11']);
 });

@@ -3,20 +3,20 @@ import type { ClusterField, FoundSetting } from '../found.ts';
 import { nodeRolesOf, dutyByName, isControlNode, isMasterByName, rolesIn, type NodeRole } from '../roles.ts';
 import type { Row } from './row.ts';
 
-// Planning tables also list what is around a cluster: the VIP, the deployment machine, a registry, the networks.
+// Capacity planning tables also list things other than nodes: the VIP, the deployment machine, a registry, the networks.
 
 const vip = /(?<![a-z])vip(?![a-z])|(?:虚拟?|浮动|漂移)\s*(?:ip|地址)|(?:virtual|floating)[\s_-]*(?:ip|address)/i;
 const deployer =
   /ansible|kubespray|kubeasz|部署(?:机|节点|主机|服务器)|运维机|操作机|中控机|deploy(?:ment)? (?:host|machine|node|server)/i;
 
-/** What a remark may say that a host is for. The first that matches counts. */
+/** The roles that a remark may mention. The first match wins. */
 const mentions: readonly (readonly [NodeRole, RegExp])[] = [
   ['deployer', deployer],
   ['registry', /harbor|registry|镜像仓库|私有仓库/i],
   ['balancer', /load[\s_-]*balanc|负载均衡|haproxy|(?<![a-z])s?lb(?![a-z])/i],
 ];
-/** Programs that only nodes run. */
-const ofNodes = /kubelet|kube-proxy|scheduler|controller-manager|etcd/i;
+/** Components that only nodes run. */
+const nodeComponents = /kubelet|kube-proxy|scheduler|controller-manager|etcd/i;
 
 export interface Described {
   readonly name: string;
@@ -25,22 +25,22 @@ export interface Described {
   readonly remarks: readonly string[];
 }
 
-/** What a row is for, if it is no node although its role is missing, unknown or ambiguous. */
+/** Infers the role of a row that is not a node, if its role cell is missing, unknown or ambiguous. */
 export function otherUse({ name, role, remarks }: Described): NodeRole | undefined {
-  const named = dutyByName(name);
+  const roleFromName = dutyByName(name);
   // a bastion is only used if its role says so
-  const byName = named === 'bastion' ? undefined : named;
+  const byName = roleFromName === 'bastion' ? undefined : roleFromName;
   if (byName === 'vip') return byName;
-  const said = [role, ...remarks].join('\n');
-  if (ofNodes.test(said) || isMasterByName(name) || /(?<![a-z])(node|worker)[-_]?\d/i.test(name)) return undefined;
-  const duties = role === '' ? undefined : nodeRolesOf(role);
-  if (isControlNode(role)) return byName === 'deployer' || deployer.test(said) ? 'deployer' : undefined;
-  if (duties !== undefined && rolesIn(duties) !== undefined) return undefined;
+  const description = [role, ...remarks].join('\n');
+  if (nodeComponents.test(description) || isMasterByName(name) || /(?<![a-z])(node|worker)[-_]?\d/i.test(name)) return undefined;
+  const roles = role === '' ? undefined : nodeRolesOf(role);
+  if (isControlNode(role)) return byName === 'deployer' || deployer.test(description) ? 'deployer' : undefined;
+  if (roles !== undefined && rolesIn(roles) !== undefined) return undefined;
   // the remark of a load balancer may mention the VIP that it holds; that of the VIP says little else
   if ([role, ...remarks].some((text) => vip.test(text) && text.length <= 32 && !/\d\.\d|[,+]/.test(plain(text)))) return 'vip';
-  if (duties !== undefined && duties.size > 0) return undefined;
-  if (/master|worker|node|主节点|工作节点/i.test(said)) return byName;
-  return byName ?? mentions.find(([, form]) => form.test(said))?.[0];
+  if (roles !== undefined && roles.size > 0) return undefined;
+  if (/master|worker|node|主节点|工作节点/i.test(description)) return byName;
+  return byName ?? mentions.find(([, pattern]) => pattern.test(description))?.[0];
 }
 
 const cidr = /^\d{1,3}(\.\d{1,3}){3}\/\d{1,2}$/;
@@ -55,14 +55,14 @@ const labels: readonly (readonly [field: ClusterField, label: RegExp, value: Reg
 export function settingOfRow({ cells }: Row): FoundSetting | undefined {
   const [first = '', value = ''] = cells.filter(Boolean).slice(0, 2).map(plain);
   const from = first.replace(/:$/, '');
-  const [field] = labels.find(([, label, form]) => label.test(from) && form.test(value)) ?? [];
+  const [field] = labels.find(([, label, pattern]) => label.test(from) && pattern.test(value)) ?? [];
   return field && { field, value, from };
 }
 
-/** The addresses in a column with the title VIP. */
-export const vipsBelow = ({ cells: titles }: Row, body: readonly Row[]): FoundSetting[] =>
-  titles.flatMap((from, i) =>
-    isVipTitle(from)
+/** Reads the addresses in a column with the header VIP. */
+export const vipsBelow = ({ cells: headers }: Row, body: readonly Row[]): FoundSetting[] =>
+  headers.flatMap((from, i) =>
+    isVipHeader(from)
       ? body.flatMap(({ cells }): FoundSetting[] => {
           const value = plain(cells[i] ?? '').replace(/\/\d+$/, '');
           return /^[\d.]{7,}(:\d+)?$/.test(value) ? [{ field: 'endpointAddress', value, from }] : [];
@@ -70,4 +70,5 @@ export const vipsBelow = ({ cells: titles }: Row, body: readonly Row[]): FoundSe
       : [],
   );
 
-const isVipTitle = (title: string): boolean => /^(vip|虚拟ip|virtualip)(地址|address)?$/i.test(plain(title).replaceAll(' ', ''));
+const isVipHeader = (header: string): boolean =>
+  /^(vip|虚拟ip|virtualip)(地址|address)?$/i.test(plain(header).replaceAll(' ', ''));

@@ -3,18 +3,18 @@ import { importText, importWorkbook } from '../nodes.ts';
 import { lines, told } from '../told.fixture.ts';
 
 test.each([
-  ['copied from Excel, with titles', 'Name\tIP Address\tRole\nM1\t10.0.0.11\tmaster\nw_1\t10.0.0.21\tworker\n'],
+  ['copied from Excel, with a header', 'Name\tIP Address\tRole\nM1\t10.0.0.11\tmaster\nw_1\t10.0.0.21\tworker\n'],
   ['in Chinese', '节点名称\tIP 地址\t角色\r\nm1\t10.0.0.11\t主节点\r\nw-1\t10.0.0.21\t工作节点\r\n'],
   ['as CSV with quotes', '\uFEFFname,address,role\n"m1",10.0.0.11,"Control Plane"\nw-1,10.0.0.21,agent'],
   ['with semicolons', 'name;address;role\nm1;10.0.0.11;master\nw-1;10.0.0.21;worker'],
-  ['without titles', 'm1 10.0.0.11 master\nw-1 10.0.0.21 worker'],
+  ['without a header', 'm1 10.0.0.11 master\nw-1 10.0.0.21 worker'],
   ['as a hosts file', '# nodes\n10.0.0.11   m1 master\n10.0.0.21 w-1 worker\n'],
   ['drawn with bars', '| name | ip | role |\n|---|:--:|---|\n| m1 | 10.0.0.11 | master |\n| w-1 | 10.0.0.21 | worker |\n'],
-  ['with marks before its lines', '- m1 10.0.0.11 master\n- w-1 10.0.0.21 worker\n'],
+  ['with bullets', '- m1 10.0.0.11 master\n- w-1 10.0.0.21 worker\n'],
   ['from a chat', '```csv\nname,address,role\nm1,10.0.0.11,master\nw-1,10.0.0.21,worker\n```\n'],
-  ['with Excel’s own first line', 'sep=;\nname;address;role\nm1;10.0.0.11;master\nw-1;10.0.0.21;worker\n'],
-  ['whose host names are the names', 'hostname,ip,role\nm1,10.0.0.11,master\nw-1,10.0.0.21,worker'],
-])('%s', (_, text) => {
+  ['with Excel’s sep= line', 'sep=;\nname;address;role\nm1;10.0.0.11;master\nw-1;10.0.0.21;worker\n'],
+  ['with a hostname column as the node name', 'hostname,ip,role\nm1,10.0.0.11,master\nw-1,10.0.0.21,worker'],
+])('reads a table %s', (_, text) => {
   expect(told(text)).toEqual(['table', 'm1 master address=10.0.0.11', 'w-1 worker address=10.0.0.21']);
 });
 
@@ -53,7 +53,7 @@ describe('ranges', () => {
   });
 });
 
-test('additions that people write next to an address', () => {
+test('accepts a prefix length, a port, a user or a remark with an address', () => {
   const text = `name,ip,role
 a,192.0.2.11/24,master
 b,192.0.2.12:2222,master
@@ -69,7 +69,7 @@ d,192.0.2.14（管理口）,worker
   ]);
 });
 
-test('lines above the titles, unknown columns and hosts that are no nodes are listed', () => {
+test('lists lines above the header, unknown columns and hosts that are not nodes as skipped', () => {
   const text = `生产环境服务器,,,,
 序号,主机名,IP地址,角色,备注
 1,k8s-m1,192.0.2.11,master,A
@@ -90,7 +90,7 @@ test('lines above the titles, unknown columns and hosts that are no nodes are li
   ]);
 });
 
-test('the output of kubectl get nodes', () => {
+test('reads the output of kubectl get nodes', () => {
   const text = `NAME  STATUS  ROLES          AGE  VERSION  INTERNAL-IP
 m1    Ready   control-plane  10d  v1.34.1  192.0.2.11
 w1    Ready   <none>         10d  v1.34.1  192.0.2.21`;
@@ -146,7 +146,7 @@ test('text that is not understood is reported by its position and never shown', 
   ]);
 });
 
-test('only addresses, in one line', () => {
+test('reads a single line of addresses', () => {
   expect(told('10.0.0.11, 10.0.0.12, 10.0.0.13').slice(1)).toEqual([
     'worker01 worker address=10.0.0.11',
     'worker02 worker address=10.0.0.12',
@@ -154,7 +154,7 @@ test('only addresses, in one line', () => {
   ]);
 });
 
-describe('without titles', () => {
+describe('a table without a header', () => {
   const rows = (text: string) => importText(text).nodes.map(({ name, roles }) => `${name} ${roles}`);
 
   test.each([
@@ -172,7 +172,7 @@ describe('without titles', () => {
     ['master 10.0.0.11\nworker 10.0.0.21', ['master master', 'worker worker']],
     ['1 m1 10.0.0.11 master\n2. w1 10.0.0.21 worker', ['m1 master', 'w1 worker']],
     ['10.0.0.11 m1 master # first\n10.0.0.21 w1 worker #second', ['m1 master', 'w1 worker']],
-  ])('names are told from roles: %j', (text, nodes) => {
+  ])('distinguishes names from roles: %j', (text, nodes) => {
     expect(rows(text)).toEqual(nodes);
     expect(importText(text)).toMatchObject({ secrets: [], problems: [] });
     expect(importText(text)).not.toHaveProperty('access');
@@ -185,7 +185,7 @@ describe('without titles', () => {
     ['root@10.0.0.11 hunter2', 'root'],
     ['m1 root@10.0.0.11 hunter2 master', 'root'],
     ['m1 10.0.0.11 root hunter2 master', 'root'],
-  ])('a user and a password: %s', (text, user) => {
+  ])('recognises a user and a password: %s', (text, user) => {
     const { access, secrets } = importText(text);
     expect([access?.user, secrets.map(({ value }) => value)]).toEqual([user, ['hunter2']]);
   });
@@ -209,7 +209,7 @@ describe('without titles', () => {
     expect(imported.nodes[0]?.address).toBe('10.0.0.11');
   });
 
-  test('the size of a host is no login', () => {
+  test('does not mistake the size of a host for a login', () => {
     expect(told('k8s-master1 192.168.1.11 4C8G\n192.168.1.21 k8s-node1 4核 8G 100G')).toEqual([
       'table',
       'k8s-master1 master address=192.168.1.11',
@@ -219,7 +219,7 @@ describe('without titles', () => {
     ]);
   });
 
-  test('a line such as `Nodes:` may stand above the table', () => {
+  test('skips a heading such as `Nodes:`', () => {
     expect(told('Nodes:\n  10.0.0.11 m1 master\n  10.0.0.12 m2 master\n  10.0.0.21 w1 worker')).toEqual([
       'table',
       'm1 master address=10.0.0.11',
@@ -261,7 +261,7 @@ describe('separators and quotes', () => {
   });
 });
 
-describe('titles', () => {
+describe('column headers', () => {
   test.each([
     ['Host,IP,Role\nm1,10.0.0.11,master', ['m1 master address=10.0.0.11']],
     ['主机,IP,角色\nm1,10.0.0.11,master', ['m1 master address=10.0.0.11']],
@@ -277,7 +277,7 @@ describe('titles', () => {
     ['#,Name,IP,Role\n1,m1,10.0.0.11,master', ['m1 master address=10.0.0.11', 'left column #: unused']],
     ['| # | 主机名 | IP |\n|---|---|---|\n| 1 | m1 | 10.0.0.11 |', ['m1 worker address=10.0.0.11', 'left column #: unused']],
     ['# name address role\nm1 10.0.0.11 master', ['m1 master address=10.0.0.11']],
-  ])('are corrected by what is below them: %j', (text, expected) => {
+  ])('are corrected by the content of their columns: %j', (text, expected) => {
     expect(told(text).slice(1)).toEqual(expected);
   });
 
@@ -314,7 +314,7 @@ test('a host without a role is a master if it is named so', () => {
   ]);
 });
 
-test('a letter is not a table', () => {
+test('does not read prose as a table', () => {
   const text = 'Dear colleague,\nthe servers are 10.0.0.1 and 10.0.0.2, and the password is hunter2.\n';
   expect(told(text)).toEqual(['table', 'left line 1: not-understood', 'left line 2: not-understood', 'import.no-nodes 0']);
 });

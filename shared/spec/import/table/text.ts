@@ -7,15 +7,17 @@ export const table: TextFormat = {
   kind: 'table',
   recognises: () => true,
   read: (text) => {
-    const plain = withoutBars(apart(text));
-    return hostsOfTable(readDelimited(plain, separatorOf(plain)).map(({ line, cells }) => ({ cells, at: () => String(line) })));
+    const normalized = convertDrawnTable(separateValues(text));
+    return hostsOfTable(
+      readDelimited(normalized, separatorOf(normalized)).map(({ line, cells }) => ({ cells, at: () => String(line) })),
+    );
   },
 };
 
 const ipv4 = /\d{1,3}(?:\.\d{1,3}){3}/.source;
 
-/** Separates what chats and people glue together. Lines stay the same. */
-const apart = (text: string): string =>
+/** Inserts separators between values that were pasted together. Line numbers stay the same. */
+const separateValues = (text: string): string =>
   (/[,\t]/.test(text) ? text : text.replaceAll('，', ',').replaceAll('；', ';'))
     // bullets and numbers: `- `, `1、`, `（1）`
     .replace(/^[^\S\n]*(?:[-*•]\s+|\d{1,3}、\s*|[(（]\d{1,3}[)）]\s*)/gm, '')
@@ -31,7 +33,7 @@ const apart = (text: string): string =>
     );
 
 /** Converts a table that is drawn with bars, as in a wiki or a terminal, to one with tabs. Lines without content become empty. */
-function withoutBars(text: string): string {
+function convertDrawnTable(text: string): string {
   const lines = text.split(/\r\n?|\n/);
   // in Markdown, the outer bars may be missing
   const isRuled = lines.some((line) => /^[\s|:-]+$/.test(line) && line.includes('-') && line.includes('|'));

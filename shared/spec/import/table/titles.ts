@@ -5,66 +5,63 @@ import { looksLikeAddress } from './address.ts';
 import { columnOf, type Column } from './columns.ts';
 import { isRowNumber, type Cell, type Row, type SortedRow } from './row.ts';
 
-/** How many lines may be above the titles: a heading, a date, the author. */
-const deepestTitles = 10;
-/** How many rows show what a column contains. */
-const sample = 100;
+/** How many lines may precede the header row: a heading, a date, the author. */
+const maxLinesAboveHeader = 10;
+/** How many rows are sampled to infer a column's content. */
+const sampleRows = 100;
 
-/** The column of each cell below the titles; undefined if the title is unknown. */
+/** The column at each position; undefined if its header is unknown. */
 export type Titles = readonly (Column | undefined)[];
 
-/** Removes comments, which begin with `#`. Above numbered rows, a first cell `#` is a title. */
+/** Removes comments, which begin with `#`. Above numbered rows, a first cell `#` is a header. */
 export function withoutComments(rows: readonly Row[]): Row[] {
   const widths = new Set(rows.filter(({ cells }) => isRowNumber(cells[0] ?? '')).map(({ cells }) => cells.length));
-  const isTitles = ({ cells }: Row) => cells[0] === '#' && widths.has(cells.length) && cells.filter(columnOf).length > 1;
-  return rows.filter((row) => !row.cells[0]?.startsWith('#') || isTitles(row));
+  const isHeader = ({ cells }: Row) => cells[0] === '#' && widths.has(cells.length) && cells.filter(columnOf).length > 1;
+  return rows.filter((row) => !row.cells[0]?.startsWith('#') || isHeader(row));
 }
 
-/** The index of the first row with titles, if it comes before the first row with an address. */
+/** Finds the index of the header row, which must precede the first row with an address. */
 export function titlesAt(rows: readonly Row[]): number | undefined {
-  const addressed = rows.findIndex(({ cells }) => cells.some(looksLikeAddress));
-  const above = rows.slice(0, addressed === -1 ? 1 : Math.min(addressed, deepestTitles));
+  const firstAddressRow = rows.findIndex(({ cells }) => cells.some(looksLikeAddress));
+  const above = rows.slice(0, firstAddressRow === -1 ? 1 : Math.min(firstAddressRow, maxLinesAboveHeader));
   // `主机:` above wider rows is a heading
   const isWide = (row: Row | undefined) => (row?.cells.filter(Boolean).length ?? 0) > 1;
   const counts = above.map((row) =>
-    isWide(rows[addressed]) && !isWide(row) ? 0 : row.cells.filter((cell) => columnOf(cell) !== undefined).length,
+    isWide(rows[firstAddressRow]) && !isWide(row) ? 0 : row.cells.filter((cell) => columnOf(cell) !== undefined).length,
   );
   const most = Math.max(0, ...counts);
   return most === 0 ? undefined : counts.indexOf(most);
 }
 
-/** Titles above addresses that are not for SSH. */
+/** Headers of address columns that are not for SSH. */
 const otherAddress = /gateway|网关|mask|掩码|dns|vip|虚拟ip|bmc|ipmi|ilo|idrac|带外/i;
-const isPublic = (title: string): boolean => /public|公网|外网/i.test(title);
+const isPublic = (header: string): boolean => /public|公网|外网/i.test(header);
 
-/**
- * The columns that the titles name, corrected by what is below them: people write `Host` or `Server` above names as well as above
- * addresses.
- */
-export function columnsOf({ cells: titles }: Row, body: readonly Row[]): Titles {
-  const named = titles.map(columnOf);
-  const hasAddresses = titles.map((title, i) => !otherAddress.test(title) && areAddresses(body.slice(0, sample), i));
-  const isFound = named.some((column, i) => hasAddresses[i] && (column === 'address' || column === 'nodeAddress'));
-  const found = isFound ? -1 : hasAddresses.indexOf(true);
-  const has = (...columns: readonly Column[]) => columns.some((column) => named.includes(column));
+/** Maps the headers to columns, corrected by their content: people use `Host` or `Server` for names as well as for addresses. */
+export function columnsOf({ cells: headers }: Row, body: readonly Row[]): Titles {
+  const byHeader = headers.map(columnOf);
+  const hasAddresses = headers.map((header, i) => !otherAddress.test(header) && areAddresses(body.slice(0, sampleRows), i));
+  const hasAddressColumn = byHeader.some((column, i) => hasAddresses[i] && (column === 'address' || column === 'nodeAddress'));
+  const addressIndex = hasAddressColumn ? -1 : hasAddresses.indexOf(true);
+  const has = (...columns: readonly Column[]) => columns.some((column) => byHeader.includes(column));
   // guides write the hosts' names below `角色`
-  const names = has('name', 'hostname')
+  const nameIndex = has('name', 'hostname')
     ? -1
-    : named.findIndex((column, i) => column === 'roles' && areNames(body.slice(0, sample), i));
-  const roles = named.some((column, i) => column === 'roles' && i !== names)
+    : byHeader.findIndex((column, i) => column === 'roles' && areNames(body.slice(0, sampleRows), i));
+  const roleIndex = byHeader.some((column, i) => column === 'roles' && i !== nameIndex)
     ? -1
-    : named.findIndex((column, i) => column === undefined && areRoles(body.slice(0, sample), i));
-  const isOnlyPublic = named.every((column, i) => column !== 'address' || isPublic(titles[i] ?? ''));
-  return named.map((column, i) => {
-    if (i === found) return 'address';
-    if (i === roles) return 'roles';
-    if (i === names) return 'name';
-    // `数据盘` may also stand above sizes
+    : byHeader.findIndex((column, i) => column === undefined && areRoles(body.slice(0, sampleRows), i));
+  const isOnlyPublic = byHeader.every((column, i) => column !== 'address' || isPublic(headers[i] ?? ''));
+  return byHeader.map((column, i) => {
+    if (i === addressIndex) return 'address';
+    if (i === roleIndex) return 'roles';
+    if (i === nameIndex) return 'name';
+    // `数据盘` may also be a column of sizes
     if (column === 'storageRoot' && !body.some(({ cells }) => cells[i]?.startsWith('/'))) return undefined;
     if (column === 'address' && !hasAddresses[i] && hasAddresses.includes(true))
       return has('name', 'hostname') ? undefined : 'name';
     // with other addresses, the public one is not needed
-    if (column === 'address' && isPublic(titles[i] ?? '') && !isOnlyPublic) return undefined;
+    if (column === 'address' && isPublic(headers[i] ?? '') && !isOnlyPublic) return undefined;
     if (column === 'hostname' && !has('name')) return 'name';
     // the only password belongs to the only user: `root密码`
     if (column === 'becomePassword' && !has('user', 'password')) return 'password';
@@ -93,42 +90,42 @@ function areNames(rows: readonly Row[], column: number): boolean {
   return (numbered.length + prefixed.length) * 2 >= Math.max(1, filled.length) && new Set(others).size === others.length;
 }
 
-/** An empty cell, also if a dash says so. */
+/** Whether a cell is empty, or has only a dash or `n/a`. */
 const isBlank = (text: string): boolean => /^(?:[-–—/]*|无|n\/a)$/i.test(text);
 
-/** Columns with an unknown title, as long as they have any cells. */
-export const unknownTitles = ({ cells }: Row, titles: Titles, body: readonly Row[]): SkippedItem[] =>
-  cells.flatMap((title, i) =>
-    titles[i] !== undefined || !body.some((row) => row.cells[i])
+/** Lists the non-empty columns with an unknown header as skipped. */
+export const unknownTitles = ({ cells }: Row, columns: Titles, body: readonly Row[]): SkippedItem[] =>
+  cells.flatMap((header, i) =>
+    columns[i] !== undefined || !body.some((row) => row.cells[i])
       ? []
-      : [left('column', title === '' ? String(i + 1) : title, 'unused')],
+      : [left('column', header === '' ? String(i + 1) : header, 'unused')],
   );
 
-/** Sorts the cells of a row by the titles above them. The result is undefined for a row that is no host. */
-export function sortedByTitles({ cells, at }: Row, titles: Titles, head: Row): SortedRow | undefined {
-  const sorted = new Map<Column, Cell>();
+/** Maps the cells of a row to columns by the header. Returns undefined for a row that is not a host. */
+export function sortedByTitles({ cells, at }: Row, columns: Titles, headerRow: Row): SortedRow | undefined {
+  const mapped = new Map<Column, Cell>();
   const unknown: string[] = [];
   cells.forEach((text, i) => {
-    const column = titles[i];
+    const column = columns[i];
     if (isBlank(text)) return;
-    if (column && !sorted.has(column)) sorted.set(column, { text, at: at(i) });
+    if (column && !mapped.has(column)) mapped.set(column, { text, at: at(i) });
     // an unknown column is listed as a whole
-    else if (column || i >= titles.length) unknown.push(at(i));
+    else if (column || i >= columns.length) unknown.push(at(i));
   });
   // an internal address without another one is the address
-  const inside = sorted.get('nodeAddress');
-  if (inside && !sorted.has('address')) {
-    sorted.set('address', inside);
-    sorted.delete('nodeAddress');
+  const internalAddress = mapped.get('nodeAddress');
+  if (internalAddress && !mapped.has('address')) {
+    mapped.set('address', internalAddress);
+    mapped.delete('nodeAddress');
   }
-  const name = sorted.get('name');
-  // a note, a total, another table, or the titles again
-  const label = (name ?? sorted.get('address'))?.text ?? '';
-  const isHost = /^(?!total$)[\w.:~[\]-]+$/i.test(label) || rolesOf(sorted.get('roles')?.text ?? '') !== undefined;
+  const name = mapped.get('name');
+  // a note, a total, another table, or a repeated header
+  const label = (name ?? mapped.get('address'))?.text ?? '';
+  const isHost = /^(?!total$)[\w.:~[\]-]+$/i.test(label) || rolesOf(mapped.get('roles')?.text ?? '') !== undefined;
   const hasAddress = cells.some((text) => /\d\.\d+\.\d/.test(plain(text)));
-  if ((!isHost && !hasAddress) || cells.join() === head.cells.join()) return undefined;
+  if ((!isHost && !hasAddress) || cells.join() === headerRow.cells.join()) return undefined;
   // names below `角色` say the roles too
-  if (name && !sorted.has('roles') && columnOf(head.cells[titles.indexOf('name')] ?? '') === 'roles' && rolesOf(name.text))
-    sorted.set('roles', name);
-  return { cells: sorted, unknown, remarks: cells.filter((text, i) => titles[i] === undefined && !isBlank(text)) };
+  if (name && !mapped.has('roles') && columnOf(headerRow.cells[columns.indexOf('name')] ?? '') === 'roles' && rolesOf(name.text))
+    mapped.set('roles', name);
+  return { cells: mapped, unknown, remarks: cells.filter((text, i) => columns[i] === undefined && !isBlank(text)) };
 }
