@@ -38,8 +38,8 @@ export async function secretsFile(lab: Lab): Promise<string> {
   return files.secrets(lab);
 }
 
-/** The time limit for an answer, in seconds. */
-const patience = { container: 90, vm: 600 } as const;
+/** How long to wait for SSH, in seconds. */
+const timeoutSeconds = { container: 90, vm: 600 } as const;
 
 /**
  * Waits until a node accepts logins over SSH. It does not wait for the end of the boot: a unit may be waiting for other nodes, as
@@ -48,14 +48,19 @@ const patience = { container: 90, vm: 600 } as const;
 export async function answers(lab: Lab, node: LabNode, { signal, tell }: Pick<Wait, 'signal' | 'tell'> = {}): Promise<void> {
   const banner =
     'until { exec 3<>"/dev/tcp/$1/22"; } 2>/dev/null && read -r -t 5 line <&3 && [[ $line == SSH-* ]]; do sleep 0.1; done';
-  // until then pam_nologin refuses ops
-  const open = 'until ! test -e /run/nologin; do sleep 0.1; done';
-  const wait = { seconds: patience[node.vm ? 'vm' : 'container'], signal, tell, hint: `see ${files.node(lab, node.name)}/log` };
+  // pam_nologin refuses the user ops while this file exists
+  const loginsAllowed = 'until ! test -e /run/nologin; do sleep 0.1; done';
+  const wait = {
+    seconds: timeoutSeconds[node.vm ? 'vm' : 'container'],
+    signal,
+    tell,
+    hint: `see ${files.node(lab, node.name)}/log`,
+  };
   await within({ ...wait, what: `${node.name} to answer on SSH` }, async (deadline) =>
     // its input is a socket, so without --norc bash would read the operator's start-up files
     inLab(lab, ['bash', '--norc', '-c', banner, 'wait', node.addresses[0] ?? ''], { signal: deadline }),
   );
   await within({ ...wait, what: `${node.name} to let users log in (/run/nologin)` }, async (deadline) =>
-    inLab(lab, [...sshArgv(lab, node), open], { signal: deadline }),
+    inLab(lab, [...sshArgv(lab, node), loginsAllowed], { signal: deadline }),
   );
 }

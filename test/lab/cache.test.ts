@@ -22,8 +22,8 @@ describe('the key of a recipe', () => {
 describe('a cached directory', () => {
   it('is created once for simultaneous requests', async () => {
     const path = join(directory, 'made');
-    let made = 0;
-    const build = async (work: string): Promise<void> => writeFile(join(work, 'count'), String(++made));
+    let builds = 0;
+    const build = async (work: string): Promise<void> => writeFile(join(work, 'count'), String(++builds));
     expect(await Promise.all([1, 2, 3].map(() => madeOnce(path, build)))).toEqual([path, path, path]);
     expect(await readFile(join(path, 'count'), 'utf8')).toBe('1');
   });

@@ -16,7 +16,7 @@ async function emptyLab() {
   return { lab: { root }, clear: vi.fn(() => Promise.resolve()) };
 }
 
-onLinux('a lab is used by one run at a time, and nothing is removed after a run that released it', async () => {
+onLinux('only one run can claim a lab, and a released lab needs no clean-up', async () => {
   const { lab, clear } = await emptyLab();
   const release = await claimLab(lab, clear);
   await expect(claimLab(lab, clear)).rejects.toThrow(`process ${process.pid} uses the lab`);
@@ -25,7 +25,7 @@ onLinux('a lab is used by one run at a time, and nothing is removed after a run 
   expect(clear).not.toHaveBeenCalled();
 });
 
-onLinux('the nodes and the processes of a killed run are removed, and no other process', async () => {
+onLinux('claiming a lab removes the nodes and processes of a killed run, and no other process', async () => {
   const { lab, clear } = await emptyLab();
   const id = randomUUID();
   const start = (run: string) => spawn('sleep', ['60'], { env: { ...process.env, BARQUE_LAB_RUN: run } });

@@ -5,11 +5,11 @@ import { z } from 'zod';
 import type { Lab } from './settings.ts';
 
 /** Every process that a run starts inherits this variable, so that the next run finds those that outlived a kill. */
-const variable = 'BARQUE_LAB_RUN';
+const runIdVariable = 'BARQUE_LAB_RUN';
 
 const claim = z.object({ pid: z.number(), started: z.string(), id: z.string() });
 
-/** When a process was started, which tells it from a later one with its pid. Undefined if it has ended. */
+/** The start time of a process, which distinguishes it from a later one with the same pid. Undefined if it has exited. */
 async function startTime(pid: number): Promise<string | undefined> {
   const stat = await readFile(`/proc/${pid}/stat`, 'utf8').catch(() => '');
   const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
@@ -19,32 +19,33 @@ async function startTime(pid: number): Promise<string | undefined> {
 async function killProcessesOf(id: string): Promise<void> {
   for (const pid of (await readdir('/proc')).filter((name) => /^\d+$/.test(name))) {
     const environment = await readFile(`/proc/${pid}/environ`, 'utf8').catch(() => '');
-    if (!environment.split('\0').includes(`${variable}=${id}`)) continue;
+    if (!environment.split('\0').includes(`${runIdVariable}=${id}`)) continue;
     try {
       process.kill(Number(pid), 'SIGKILL');
     } catch {
-      // It has ended by itself.
+      // The process has already exited.
     }
   }
 }
 
 /**
- * Marks the lab as used by this process, and returns the function that releases it. What a killed run has left is removed first.
+ * Marks the lab as used by this process, and returns the function that releases it. First removes the leftovers of a killed run.
  * @param clear removes the nodes
  * @throws TypeError while another run uses the lab
  */
 export async function claimLab({ root }: Pick<Lab, 'root'>, clear: () => Promise<void>): Promise<() => Promise<void>> {
   const file = join(root, 'run.json');
-  const earlier = await readFile(file, 'utf8')
+  const previous = await readFile(file, 'utf8')
     .then((text) => claim.parse(JSON.parse(text)))
     .catch(() => undefined);
-  if (earlier !== undefined) {
-    if ((await startTime(earlier.pid)) === earlier.started) throw new TypeError(`process ${earlier.pid} uses the lab in ${root}`);
+  if (previous !== undefined) {
+    if ((await startTime(previous.pid)) === previous.started)
+      throw new TypeError(`process ${previous.pid} uses the lab in ${root}`);
     await clear();
-    await killProcessesOf(earlier.id);
+    await killProcessesOf(previous.id);
   }
   const id = randomUUID();
-  process.env[variable] = id;
+  process.env[runIdVariable] = id;
   await mkdir(root, { recursive: true });
   await writeFile(file, JSON.stringify({ pid: process.pid, started: await startTime(process.pid), id }));
   return () => rm(file, { force: true });

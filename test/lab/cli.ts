@@ -35,16 +35,16 @@ const { signal } = abort;
 setMaxListeners(0, signal);
 const say = (text: string): void => void process.stdout.write(`${text}\n`);
 
-function oneOf<T extends string>(name: string, value: string | undefined, allowed: readonly [T, ...T[]]): T {
+function parseChoice<T extends string>(name: string, value: string | undefined, allowed: readonly [T, ...T[]]): T {
   const found = value === undefined ? allowed[0] : allowed.find((one) => one === value);
   if (found === undefined) throw new UsageError(`--${name}: '${value ?? ''}' is none of ${allowed.join(', ')}`);
   return found;
 }
-function count(name: string, value: string | undefined, fallback: number): number {
+function parseCount(name: string, value: string | undefined, fallback: number): number {
   if (value !== undefined && !/^\d{1,3}$/.test(value)) throw new UsageError(`--${name}: '${value}' is no number`);
   return Number(value ?? fallback);
 }
-function only(args: readonly string[], what: string): string {
+function singleArgument(args: readonly string[], what: string): string {
   const [one, ...more] = args;
   if (one === undefined || more.length) throw new UsageError(`give ${what}`);
   return one;
@@ -53,18 +53,18 @@ const options = (args: string[], ...names: string[]) => {
   const strings = Object.fromEntries(names.map((name) => [name, { type: 'string' as const }]));
   return parseArgs({ args, options: strings }).values;
 };
-function version(value = defaultVersion): string {
+function parseVersion(value = defaultVersion): string {
   if (!releaseOf(value)) throw new UsageError(`--kubernetes: the catalogue does not have '${value}'`);
   return value;
 }
-const complain = (line: string): void => void process.stderr.write(`${line}\n`);
-const card = (value: string | undefined): 1 | 2 => (oneOf('card', value, ['1', '2']) === '1' ? 1 : 2);
+const printError = (line: string): void => void process.stderr.write(`${line}\n`);
+const parseNic = (value: string | undefined): 1 | 2 => (parseChoice('card', value, ['1', '2']) === '1' ? 1 : 2);
 
-const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> => ({
+const createCommands = (lab: Lab): Record<string, (args: string[]) => Promise<number>> => ({
   needs: async () => {
-    const still = await install(await missing(), signal);
-    for (const need of still) say(`${need.what} is missing (for ${need.for === 'kit' ? 'building the kit' : 'nodes'})`);
-    return still.length ? 1 : 0;
+    const stillMissing = await install(await missing(), signal);
+    for (const need of stillMissing) say(`${need.what} is missing (for ${need.for === 'kit' ? 'building the kit' : 'nodes'})`);
+    return stillMissing.length ? 1 : 0;
   },
   outdated: async () => {
     const [{ whyOutdated }, { readResults }, { estimateSeconds, lastRun }, { forRelease, rotating }] = await Promise.all([
@@ -77,10 +77,10 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
     const scenarios = [...rotating, ...forRelease];
     const found = scenarios.flatMap((scenario) => {
       const { name } = scenario;
-      const why = whyOutdated(name, lastRun(name, results));
-      return why === undefined ? [] : [{ name, why, minutes: Math.ceil(estimateSeconds(scenario, results) / 60) }];
+      const reason = whyOutdated(name, lastRun(name, results));
+      return reason === undefined ? [] : [{ name, reason, minutes: Math.ceil(estimateSeconds(scenario, results) / 60) }];
     });
-    for (const { name, why, minutes } of found) say(`${name.padEnd(34)} ${String(minutes).padStart(3)} min  ${why}`);
+    for (const { name, reason, minutes } of found) say(`${name.padEnd(34)} ${String(minutes).padStart(3)} min  ${reason}`);
     say(
       `${found.length} of ${scenarios.length} are outdated, ${found.reduce((sum, { minutes }) => sum + minutes, 0)} min in all`,
     );
@@ -100,19 +100,19 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
     });
     await provide(['nodes'], signal);
     const nodes = await up(lab, {
-      masters: count('masters', values.masters, 3),
-      workers: count('workers', values.workers, 1),
-      cards: card(values.cards),
+      masters: parseCount('masters', values.masters, 3),
+      workers: parseCount('workers', values.workers, 1),
+      cards: parseNic(values.cards),
       bare: values.bare ?? false,
       vms: values.vm ?? [],
       selinux: values.selinux ?? false,
       signal,
-      tell: complain,
+      tell: printError,
     });
     for (const node of nodes) say(`${node.name} ${node.addresses.join(' ')}`);
     return 0;
   },
-  down: async () => down(lab, complain).then(() => 0),
+  down: async () => down(lab, printError).then(() => 0),
   list: async () => {
     for (const node of await list(lab))
       say(`${node.name} ${node.role} ${node.addresses.join(',')} ${node.running ? 'on' : 'off'}`);
@@ -124,10 +124,10 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
     await readState(lab);
     return await inLabHere(lab, command, { signal });
   },
-  off: async (args) => off(lab, only(args, 'a node')).then(() => 0),
-  on: async (args) => on(lab, only(args, 'a node'), { signal, tell: complain }).then(() => 0),
-  cut: async (args) => cut(lab, only(args, 'a node')).then(() => 0),
-  mend: async (args) => mend(lab, only(args, 'a node')).then(() => 0),
+  off: async (args) => off(lab, singleArgument(args, 'a node')).then(() => 0),
+  on: async (args) => on(lab, singleArgument(args, 'a node'), { signal, tell: printError }).then(() => 0),
+  cut: async (args) => cut(lab, singleArgument(args, 'a node')).then(() => 0),
+  mend: async (args) => mend(lab, singleArgument(args, 'a node')).then(() => 0),
   shape: async (args) => {
     const { values } = parseArgs({
       args,
@@ -141,10 +141,10 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
   spec: async (args) => {
     const values = options(args, 'as', 'kubernetes', 'etcd', 'card');
     const yaml = labSpecYaml((await readState(lab)).nodes, {
-      as: oneOf('as', values['as'], ['ops', 'root']),
-      kubernetes: version(values['kubernetes']),
-      etcd: oneOf('etcd', values['etcd'], ['external', 'stacked']),
-      card: card(values['card']),
+      as: parseChoice('as', values['as'], ['ops', 'root']),
+      kubernetes: parseVersion(values['kubernetes']),
+      etcd: parseChoice('etcd', values['etcd'], ['external', 'stacked']),
+      card: parseNic(values['card']),
     });
     process.stdout.write(yaml);
     return 0;
@@ -152,13 +152,13 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
   kit: async (args) => {
     const values = options(args, 'kubernetes');
     await provide(['kit'], signal);
-    for (const path of (await kit(lab, version(values['kubernetes']), complain, signal)).values()) say(path);
+    for (const path of (await kit(lab, parseVersion(values['kubernetes']), printError, signal)).values()) say(path);
     return 0;
   },
   bundle: async (args) => {
     const values = options(args, 'kubernetes');
     await provide(['kit', 'nodes'], signal);
-    say(await bundle(lab, version(values['kubernetes']), complain, signal));
+    say(await bundle(lab, parseVersion(values['kubernetes']), printError, signal));
     return 0;
   },
   secrets: async () => {
@@ -169,15 +169,15 @@ const verbsOf = (lab: Lab): Record<string, (args: string[]) => Promise<number>> 
 
 async function main([name = '', ...args]: string[]): Promise<number> {
   try {
-    const verbs = verbsOf(labFromEnvironment());
-    const verb = Object.hasOwn(verbs, name) ? verbs[name] : undefined;
-    if (!verb) throw new UsageError(name ? `no verb '${name}'` : 'give a verb');
-    return await verb(args);
+    const commands = createCommands(labFromEnvironment());
+    const handler = Object.hasOwn(commands, name) ? commands[name] : undefined;
+    if (!handler) throw new UsageError(name ? `no verb '${name}'` : 'give a verb');
+    return await handler(args);
   } catch (error) {
     if (!(error instanceof Error)) throw error;
-    const misused = error instanceof UsageError || ('code' in error && String(error.code).startsWith('ERR_PARSE_ARGS'));
-    process.stderr.write(`lab: ${error.message}\n${misused ? `${usage}\n` : ''}`);
-    return misused ? 2 : 1;
+    const isUsageError = error instanceof UsageError || ('code' in error && String(error.code).startsWith('ERR_PARSE_ARGS'));
+    process.stderr.write(`lab: ${error.message}\n${isUsageError ? `${usage}\n` : ''}`);
+    return isUsageError ? 2 : 1;
   }
 }
 process.exitCode = await main(process.argv.slice(2));

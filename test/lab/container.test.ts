@@ -2,13 +2,13 @@ import { describe, expect, it } from 'vitest';
 import { containerConfig } from './container.ts';
 import { nodesFor } from './topology.ts';
 
-const places = { tree: '/cache/tree', directory: '/lab/nodes/m1', cgroup: 'lab', cgroupVersion: 1 } as const;
+const paths = { tree: '/cache/tree', directory: '/lab/nodes/m1', cgroup: 'lab', cgroupVersion: 1 } as const;
 const [m1] = nodesFor({ masters: 1, workers: 0, cards: 2 });
 if (!m1) throw new Error('no node');
-const lines = containerConfig(m1, places).split('\n');
+const lines = containerConfig(m1, paths).split('\n');
 
 describe('the configuration of a node', () => {
-  it('has a NIC on each network, which the operator can disconnect', () => {
+  it('has a NIC on each network, with a named veth peer', () => {
     expect(lines).toEqual(
       expect.arrayContaining([
         ...['lxc.net.0.link = br0', 'lxc.net.0.veth.pair = m1e0', 'lxc.net.0.ipv4.address = 10.77.0.11/24'],
@@ -17,7 +17,7 @@ describe('the configuration of a node', () => {
     );
   });
 
-  it('always gives a card the same hardware address', () => {
+  it('gives a NIC a fixed MAC address', () => {
     expect(lines).toContain('lxc.net.0.hwaddr = 02:00:0a:4d:00:0b');
   });
 
@@ -28,6 +28,6 @@ describe('the configuration of a node', () => {
 
   it('uses the right device settings for each version of cgroups', () => {
     expect(lines).toContain('lxc.cgroup.devices.allow = a');
-    expect(containerConfig(m1, { ...places, cgroupVersion: 2 })).toContain('lxc.cgroup2.devices.allow = a');
+    expect(containerConfig(m1, { ...paths, cgroupVersion: 2 })).toContain('lxc.cgroup2.devices.allow = a');
   });
 });

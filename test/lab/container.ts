@@ -12,8 +12,8 @@ export interface ContainerPlaces {
 }
 
 /**
- * Directories of a node that are on the machine's own file system, because containerd creates overlay file systems, which cannot
- * be inside another one. /var has the usual places; /data is for a spec with `storage`.
+ * Node directories that are bind-mounted from the lab machine's file system, because containerd's overlay mounts cannot be nested in
+ * an overlay. /var has the default paths; /data is for a spec with `storage`.
  */
 export const disks = ['var', 'data'] as const;
 
@@ -22,14 +22,14 @@ export const cgroupVersion = (): 1 | 2 => (existsSync('/sys/fs/cgroup/cgroup.con
 
 /** The configuration of a privileged LXC system container that can run Kubernetes. */
 export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroupVersion: version }: ContainerPlaces): string {
-  const cards = node.addresses.flatMap((address, card) => [
-    `lxc.net.${card}.type = veth`,
-    `lxc.net.${card}.link = br${card}`,
-    `lxc.net.${card}.veth.pair = ${cable(node.name, card)}`,
-    `lxc.net.${card}.name = eth${card}`,
-    `lxc.net.${card}.hwaddr = ${hardwareAddress(address)}`,
-    `lxc.net.${card}.flags = up`,
-    `lxc.net.${card}.ipv4.address = ${address}/24`,
+  const nics = node.addresses.flatMap((address, nic) => [
+    `lxc.net.${nic}.type = veth`,
+    `lxc.net.${nic}.link = br${nic}`,
+    `lxc.net.${nic}.veth.pair = ${cable(node.name, nic)}`,
+    `lxc.net.${nic}.name = eth${nic}`,
+    `lxc.net.${nic}.hwaddr = ${hardwareAddress(address)}`,
+    `lxc.net.${nic}.flags = up`,
+    `lxc.net.${nic}.ipv4.address = ${address}/24`,
   ]);
   const lines = [
     `lxc.uts.name = ${node.name}`,
@@ -48,7 +48,7 @@ export function containerConfig(node: LabNode, { tree, directory, cgroup, cgroup
     'lxc.mount.entry = tmpfs run tmpfs rw,create=dir 0 0',
     'lxc.mount.entry = /dev/kmsg dev/kmsg none bind,create=file,optional 0 0',
     'lxc.mount.entry = /dev/fuse dev/fuse none bind,create=file,optional 0 0',
-    ...cards,
+    ...nics,
     `lxc.net.0.ipv4.gateway = ${networks[0]}.1`,
   ];
   return `${lines.join('\n')}\n`;

@@ -13,7 +13,7 @@ test('every scenario names the code that it covers, and that code exists', () =>
   expect(paths.filter((path) => !existsSync(join(import.meta.dirname, '../..', path.replace('/*.ts', ''))))).toEqual([]);
 });
 
-test('a result is outdated by a change of covered code, and not by other code or by tests', async () => {
+test('a result becomes outdated when covered code changes, but not when other code or a test does', async () => {
   const cwd = await mkdtemp(join(tmpdir(), 'barque-covered-'));
   onTestFinished(() => rm(cwd, { recursive: true, force: true }));
   const git = (...args: string[]) =>

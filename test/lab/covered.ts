@@ -28,8 +28,8 @@ const rolling = [
 const applications = shared('components/application');
 
 /**
- * The code that each scenario is there to test, as paths for git; a name also stands for those that begin with it and a hyphen. Nearly
- * every scenario deploys a cluster first. That alone does not count: `smoke` and `stacked` cover it.
+ * The code that each scenario covers, as git paths. A key also applies to scenarios named `KEY-*`. Nearly every scenario deploys a
+ * cluster first; that does not count, because `smoke` and `stacked` cover it.
  */
 export const covered: Readonly<Record<string, readonly string[]>> = {
   drill: [...endpoint, ...shared('operations/drill'), ...engine('operations/drill', 'cluster/availability')],
@@ -122,11 +122,11 @@ export const covered: Readonly<Record<string, readonly string[]>> = {
   bundle: [...shared('catalog'), ...engine('bundle')],
 };
 
-/** The paths that a scenario covers; undefined if nobody has named them. */
+/** The paths that a scenario covers; undefined if it has no entry. */
 export const coveredBy = (name: string): readonly string[] | undefined =>
-  covered[wholeName(name)] ?? Object.entries(covered).find(([whole]) => name.startsWith(`${whole}-`))?.[1];
+  covered[wholeName(name)] ?? Object.entries(covered).find(([prefix]) => name.startsWith(`${prefix}-`))?.[1];
 
-/** Paths for git that leave out tests, and what only tests use. */
+/** Git pathspecs for these paths, excluding tests, fixtures and golden files. */
 export const pathspecsOf = (paths: readonly string[]): string[] => [
   ...paths.map((path) => `:(top${path.includes('*') ? ',glob' : ''})${path}`),
   ...['*.test.ts', '*.test.tsx', '*.fixture.ts', '*/golden/*'].map((pattern) => `:(top,exclude)${pattern}`),
@@ -140,7 +140,7 @@ export function whyOutdated(name: string, last: Result | undefined, repository =
   return changedSince(name, last.commit, repository);
 }
 
-/** Which of the files that a scenario covers differ from a commit; undefined if none does. Without that commit, all count as changed. */
+/** Describes the covered files that differ from a commit; undefined if none does. If the commit is missing, all count as changed. */
 export function changedSince(name: string, commit: string, repository = import.meta.dirname): string | undefined {
   const args = ['diff', '--name-only', commit, '--', ...pathspecsOf(coveredBy(name) ?? ['*'])];
   const { status, stdout } = spawnSync('git', args, { cwd: repository, encoding: 'utf8' });

@@ -14,7 +14,7 @@ import type { LabDriver } from './sequence.ts';
 
 const logs = join(import.meta.dirname, '../../coverage/lab');
 
-/** The file with a scenario's output, and after a failure the evidence. */
+/** The file with a scenario's output and, after a failure, its diagnostics. */
 export const logFile = (name: string): string => join(logs, `${name.replace('/', '.')}.log`);
 
 /** Runs scenarios on real nodes. */
@@ -47,10 +47,10 @@ export function labDriver(
     },
     deploy: (stage, etcd) => deploy({ ...stage, directory }, { etcd }),
     bind: (stage, cluster) => ({ ...cluster, operator: operatorOf(stage, cluster.operator) }),
-    isHealthy: async ({ nodes, topology, operator: earlier }) => {
-      const limit = AbortSignal.timeout(180_000);
-      const stage = openStage(AbortSignal.any([signal, limit]), say);
-      const operator = operatorOf(stage, earlier);
+    isHealthy: async ({ nodes, topology, operator: previousOperator }) => {
+      const timeout = AbortSignal.timeout(180_000);
+      const stage = openStage(AbortSignal.any([signal, timeout]), say);
+      const operator = operatorOf(stage, previousOperator);
       await stage
         .check('the shared cluster is healthy, and has the standard spec', async () => {
           await becomesHealthy(stage, operator, 60);
@@ -58,7 +58,7 @@ export function labDriver(
           await succeeded(operator.run('apply'));
         })
         .catch(() => undefined);
-      return stage.failures() === 0 && !limit.aborted;
+      return stage.failures() === 0 && !timeout.aborted;
     },
     clear: async () => {
       // processes that are still ending may keep a directory busy

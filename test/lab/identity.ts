@@ -5,7 +5,7 @@ import { run } from './command.ts';
 import { files, type Lab } from './settings.ts';
 import { networks, type LabNode } from './topology.ts';
 
-/** Writes the files that a node has over the shared file system: name, host keys, machine id, root's key. */
+/** Writes a node's own files into its overlay: host name, host keys, machine ID and root's authorized key. */
 export async function writeIdentity(lab: Lab, node: LabNode, publicKey: string): Promise<void> {
   const upper = join(files.node(lab, node.name), 'upper');
   await mkdir(join(upper, 'etc/ssh'), { recursive: true });

@@ -17,15 +17,15 @@ async function groups(lab: Lab): Promise<string[]> {
   const hierarchies = (await readdir(mount, { withFileTypes: true }))
     .filter((e) => e.isDirectory())
     .map((e) => join(mount, e.name));
-  const own = [mount, ...hierarchies].map((hierarchy) => join(hierarchy, lab.net));
+  const labGroups = [mount, ...hierarchies].map((hierarchy) => join(hierarchy, lab.net));
   const found = await Promise.all(
-    own.map(async (group) => ((await readdir(group).catch(() => undefined)) ? withChildren(group) : [])),
+    labGroups.map(async (group) => ((await readdir(group).catch(() => undefined)) ? withChildren(group) : [])),
   );
   return found.flat();
 }
 
-async function processes(of: readonly string[]): Promise<Set<number>> {
-  const lists = await Promise.all(of.map((group) => readFile(join(group, 'cgroup.procs'), 'utf8').catch(() => '')));
+async function processes(cgroups: readonly string[]): Promise<Set<number>> {
+  const lists = await Promise.all(cgroups.map((group) => readFile(join(group, 'cgroup.procs'), 'utf8').catch(() => '')));
   return new Set(lists.flatMap((text) => text.split('\n').filter(Boolean).map(Number)));
 }
 
@@ -40,20 +40,20 @@ export async function thaw(lab: Lab, name: string): Promise<void> {
   );
 }
 
-/** Ends every process in the lab's cgroups and removes the cgroups, after a crash or a power cut. */
+/** Kills every process in the lab's cgroups and removes the cgroups, after a crash or a power cut. */
 export async function endProcesses(lab: Lab): Promise<void> {
-  const own = await groups(lab);
-  for (let round = 0; round < 100; round++) {
-    const alive = await processes(own);
+  const labGroups = await groups(lab);
+  for (let attempt = 0; attempt < 100; attempt++) {
+    const alive = await processes(labGroups);
     alive.delete(0);
     if (!alive.size) break;
     for (const pid of alive)
       try {
         process.kill(pid, 'SIGKILL');
       } catch {
-        // It has ended by itself.
+        // The process has already exited.
       }
     await wait(50);
   }
-  for (const group of own) await rmdir(group).catch(() => undefined);
+  for (const group of labGroups) await rmdir(group).catch(() => undefined);
 }

@@ -10,8 +10,8 @@ import type { LabNode } from './topology.ts';
 
 /** Runs an LXC command with the lab's network, also in /sys, and the machine's cgroups. */
 async function lxc(lab: Lab, command: string, args: readonly string[], signal?: AbortSignal): Promise<void> {
-  const aside = join(lab.root, 'cgroup');
-  await mkdir(aside, { recursive: true });
+  const cgroupMount = join(lab.root, 'cgroup');
+  await mkdir(cgroupMount, { recursive: true });
   const script =
     'mount --rbind /sys/fs/cgroup "$0" && mount -t sysfs sysfs /sys && mount --move "$0" /sys/fs/cgroup && exec "$@"';
   const argv = [
@@ -22,7 +22,7 @@ async function lxc(lab: Lab, command: string, args: readonly string[], signal?: 
     'sh',
     '-c',
     script,
-    aside,
+    cgroupMount,
     command,
     '-P',
     files.nodes(lab),
@@ -73,7 +73,7 @@ export const isRunning = async (lab: Lab, name: string): Promise<boolean> => {
   return await succeeds(file, args);
 };
 
-/** The beginning of a command that runs a program of this machine in the network of a node. */
+/** The command prefix that runs a local program in a node's network namespace. */
 export async function inNetworkOf(lab: Lab, name: string): Promise<string[]> {
   const pid = await inLab(lab, ['lxc-info', '-P', files.nodes(lab), '-n', name, '--pid', '--no-humanize']);
   return ['nsenter', '--target', pid.trim(), '--net', '--'];

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { run, succeeds } from './command.ts';
 
-/** Something that the lab needs on this machine. `package` is its Debian package, if there is one. */
+/** A prerequisite of the lab on this machine. `package` is its Debian package, if there is one. */
 export interface Need {
   readonly what: string;
   /** Whether it is needed for running nodes, for building programs (`kit`), or only for virtual machines. */
@@ -12,9 +12,9 @@ export interface Need {
 
 export const hasCommand = async (name: string): Promise<boolean> => succeeds('sh', ['-c', 'command -v "$0" >/dev/null', name]);
 
-/** Kubernetes' own modules require it. */
+/** The oldest Go version that builds Kubernetes' modules. */
 const oldestGo = { major: 1, minor: 26 } as const;
-async function goIsNew(): Promise<boolean> {
+async function isGoRecentEnough(): Promise<boolean> {
   const version = /go(\d+)\.(\d+)/.exec(await run('go', ['env', 'GOVERSION']).catch(() => ''));
   const [major = 0, minor = 0] = version?.slice(1).map(Number) ?? [];
   return major > oldestGo.major || (major === oldestGo.major && minor >= oldestGo.minor);
@@ -30,7 +30,7 @@ const needs: readonly Need[] = [
   { what: 'QEMU', for: 'vm', package: 'qemu-system-x86', met: async () => hasCommand('qemu-system-x86_64') },
   { what: 'mke2fs', for: 'vm', package: 'e2fsprogs', met: async () => hasCommand('mke2fs') },
   { what: 'setfiles', for: 'vm', package: 'policycoreutils', met: async () => hasCommand('setfiles') },
-  { what: `Go ${oldestGo.major}.${oldestGo.minor} or later`, for: 'kit', met: goIsNew },
+  { what: `Go ${oldestGo.major}.${oldestGo.minor} or later`, for: 'kit', met: isGoRecentEnough },
   { what: 'a C compiler', for: 'kit', package: 'build-essential', met: async () => hasCommand('cc') },
   { what: 'pkg-config', for: 'kit', package: 'pkg-config', met: async () => hasCommand('pkg-config') },
   {
@@ -41,12 +41,12 @@ const needs: readonly Need[] = [
   },
 ];
 
-export async function unmet(among: readonly Need[]): Promise<Need[]> {
-  const met = await Promise.all(among.map((need) => need.met()));
-  return among.filter((_, i) => !met[i]);
+export async function unmet(candidates: readonly Need[]): Promise<Need[]> {
+  const met = await Promise.all(candidates.map((need) => need.met()));
+  return candidates.filter((_, i) => !met[i]);
 }
 
-/** What is missing on this machine. */
+/** The prerequisites that are missing on this machine. */
 export const missing = (wanted: readonly Need['for'][] = ['nodes', 'kit']): Promise<Need[]> =>
   unmet(needs.filter((need) => wanted.includes(need.for)));
 
@@ -61,15 +61,15 @@ export async function installPackages(packages: readonly string[], signal?: Abor
 }
 
 /** Installs missing Debian packages if this process is allowed to; returns what is still missing. */
-export async function install(lacking: readonly Need[], signal?: AbortSignal): Promise<Need[]> {
-  const packages = lacking.flatMap((need) => need.package ?? []);
-  if (!packages.length) return [...lacking];
+export async function install(missingNeeds: readonly Need[], signal?: AbortSignal): Promise<Need[]> {
+  const packages = missingNeeds.flatMap((need) => need.package ?? []);
+  if (!packages.length) return [...missingNeeds];
   await installPackages(packages, signal);
-  return await unmet(lacking);
+  return await unmet(missingNeeds);
 }
 
 /** Installs everything for nodes or for the kit. @throws naming what cannot be installed */
 export async function provide(wanted: readonly Need['for'][], signal?: AbortSignal): Promise<void> {
-  const still = await install(await missing(wanted), signal);
-  if (still.length) throw new Error(`this machine lacks ${still.map((need) => need.what).join(', ')}`);
+  const stillMissing = await install(await missing(wanted), signal);
+  if (stillMissing.length) throw new Error(`this machine lacks ${stillMissing.map((need) => need.what).join(', ')}`);
 }

@@ -13,10 +13,10 @@ export const hasNetwork = async (lab: Lab): Promise<boolean> => succeeds('test',
 export async function makeNetwork(lab: Lab): Promise<void> {
   await run('ip', ['netns', 'add', lab.net]);
   await ip(lab, ['link', 'set', 'lo', 'up']);
-  for (const [card, network] of networks.entries()) {
-    await ip(lab, ['link', 'add', `br${card}`, 'type', 'bridge']);
-    await ip(lab, ['address', 'add', `${network}.1/24`, 'dev', `br${card}`]);
-    await ip(lab, ['link', 'set', `br${card}`, 'up']);
+  for (const [nic, network] of networks.entries()) {
+    await ip(lab, ['link', 'add', `br${nic}`, 'type', 'bridge']);
+    await ip(lab, ['address', 'add', `${network}.1/24`, 'dev', `br${nic}`]);
+    await ip(lab, ['link', 'set', `br${nic}`, 'up']);
   }
 }
 
@@ -50,9 +50,9 @@ export async function inLabHere(
   return await runHere(file, args, options);
 }
 
-/** Connects or disconnects cables at the operator's end. */
-export async function plug(lab: Lab, ends: readonly string[], state: 'up' | 'down'): Promise<void> {
-  for (const end of ends) await ip(lab, ['link', 'set', end, state]);
+/** Sets the bridge side of the nodes' links up or down. */
+export async function plug(lab: Lab, links: readonly string[], state: 'up' | 'down'): Promise<void> {
+  for (const link of links) await ip(lab, ['link', 'set', link, state]);
 }
 
 /** The rate and the delay at which every node receives, in the format of tc, such as 200mbit and 20ms. */
@@ -65,7 +65,7 @@ export interface Shape {
  * The tc arguments for a port. Not every kernel has netem, but tbf is always there, so a rate without a delay does not need
  * netem.
  */
-function discipline({ rate, delay }: Shape): string[] {
+function qdiscArgs({ rate, delay }: Shape): string[] {
   if (delay) return ['netem', 'delay', delay, ...(rate ? ['rate', rate] : []), 'limit', '20000'];
   return rate ? ['tbf', 'rate', rate, 'burst', '256k', 'latency', '100ms'] : [];
 }
@@ -79,7 +79,7 @@ export async function shapePorts(lab: Lab, ports: readonly string[], shape: Shap
   const tc = (...args: string[]): string[] => ['tc', 'qdisc', ...args];
   for (const port of ports) {
     await inLab(lab, tc('delete', 'dev', port, 'root')).catch(() => undefined);
-    const root = shape ? discipline(shape) : [];
+    const root = shape ? qdiscArgs(shape) : [];
     if (!root.length) continue;
     await inLab(lab, tc('add', 'dev', port, 'root', ...root)).catch((error: unknown) => {
       if (shape?.delay && String(error).includes('kind is unknown'))

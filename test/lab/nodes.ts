@@ -22,7 +22,7 @@ export interface UpOptions extends Partial<Size> {
   /** The virtual machines enforce Debian's SELinux policy, instead of running AppArmor. */
   readonly selinux?: boolean;
   readonly signal?: AbortSignal;
-  /** Called with what is being waited for, if it takes a while. */
+  /** Receives progress messages during long waits. */
   readonly tell?: (line: string) => void;
 }
 
@@ -30,12 +30,12 @@ export interface UpOptions extends Partial<Size> {
  * Time limits in seconds: for the file system, which another process may be creating; for starting and stopping a node; for the
  * network.
  */
-const limits = { tree: 1800, node: 120, network: 60 } as const;
+const timeouts = { tree: 1800, node: 120, network: 60 } as const;
 
-/** What runs a node. It is told by the node's files, because a crashed lab may have no state. */
-const machineOf = (lab: Lab, name: string): Pick<typeof container, 'start' | 'kill' | 'isRunning'> =>
+/** The driver of a node: QEMU or LXC. It is detected from the node's files, because a crashed lab may have no state. */
+const driverFor = (lab: Lab, name: string): Pick<typeof container, 'start' | 'kill' | 'isRunning'> =>
   vm.exists(lab, name) ? vm : container;
-const isRunning = (lab: Lab, name: string): Promise<boolean> => machineOf(lab, name).isRunning(lab, name);
+const isRunning = (lab: Lab, name: string): Promise<boolean> => driverFor(lab, name).isRunning(lab, name);
 
 /** Starts a lab and waits until every node answers. @throws if one is running already; whatever was started is removed then. */
 export async function up(
@@ -43,7 +43,7 @@ export async function up(
   {
     masters = 3,
     workers = 1,
-    cards = 1,
+    cards: nics = 1,
     vms = [],
     cpus,
     bare = false,
@@ -52,7 +52,7 @@ export async function up(
     tell = () => undefined,
   }: UpOptions = {},
 ): Promise<LabNode[]> {
-  const nodes = nodesFor({ masters, workers, cards, vms, cpus });
+  const nodes = nodesFor({ masters, workers, cards: nics, vms, cpus });
   const image = bare ? 'node-bare' : 'node';
   const wait = { signal, tell };
   if (vms.length > 0) await provide(['vm'], signal);
@@ -61,7 +61,9 @@ export async function up(
   for (const name of new Set(nodes.map(imageOf)))
     trees.set(
       name,
-      await within({ ...wait, what: `the file system of ${name}`, seconds: limits.tree }, (limit) => nodeTree(lab, name, limit)),
+      await within({ ...wait, what: `the file system of ${name}`, seconds: timeouts.tree }, (deadline) =>
+        nodeTree(lab, name, deadline),
+      ),
     );
   await allowInotify(nodes.length, tell);
   await mkdir(lab.root, { recursive: true });
@@ -70,14 +72,14 @@ export async function up(
   await mkdir(files.nodes(lab));
   try {
     await writeState(lab, { image, nodes });
-    await within({ ...wait, what: "the lab's network", seconds: limits.network }, async () => makeNetwork(lab));
+    await within({ ...wait, what: "the lab's network", seconds: timeouts.network }, async () => makeNetwork(lab));
     const publicKey = await ensureKey(lab);
     await Promise.all(
       nodes.map(async (node) => {
-        await within({ ...wait, what: `${node.name} to start`, seconds: limits.node }, async (limit) => {
+        await within({ ...wait, what: `${node.name} to start`, seconds: timeouts.node }, async (deadline) => {
           await writeIdentity(lab, node, publicKey);
           await (node.vm ? vm : container).make(lab, node, trees.get(imageOf(node)) ?? '');
-          await machineOf(lab, node.name).start(lab, node.name, limit);
+          await driverFor(lab, node.name).start(lab, node.name, deadline);
         });
       }),
     );
@@ -95,20 +97,22 @@ export async function up(
 /** Removes everything that `up` created, in any state; the key and the caches stay. */
 export async function down(lab: Lab, tell: (line: string) => void = () => undefined): Promise<void> {
   const names = existsSync(files.nodes(lab)) ? await readdir(files.nodes(lab)) : [];
-  if (await hasNetwork(lab)) await Promise.all(names.map((name) => killed(lab, name, tell).catch(() => undefined)));
+  if (await hasNetwork(lab)) await Promise.all(names.map((name) => killNode(lab, name, tell).catch(() => undefined)));
   await endProcesses(lab);
   await run('rm', ['-rf', '--one-file-system', files.nodes(lab), files.state(lab), files.knownHosts(lab)]);
   await rm(files.secrets(lab), { force: true });
   await removeNetwork(lab);
 }
 
-const killed = async (lab: Lab, name: string, tell?: (line: string) => void): Promise<void> =>
-  within({ what: `${name} to end`, seconds: limits.node, tell }, async (limit) => machineOf(lab, name).kill(lab, name, limit));
+const killNode = async (lab: Lab, name: string, tell?: (line: string) => void): Promise<void> =>
+  within({ what: `${name} to end`, seconds: timeouts.node, tell }, async (deadline) =>
+    driverFor(lab, name).kill(lab, name, deadline),
+  );
 
-/** Cuts a node's power: first its cables, so that no connection is closed properly, then the machine. */
+/** Cuts a node's power: first its links, so that no connection is closed cleanly, then the machine. */
 export async function off(lab: Lab, name: string): Promise<void> {
   await cut(lab, name);
-  await killed(lab, name);
+  await killNode(lab, name);
 }
 
 /** Turns a node's power on and, by default, waits until it answers. Its boot may wait for other nodes. */
@@ -119,34 +123,37 @@ export async function on(
 ): Promise<void> {
   const node = await nodeNamed(lab, name);
   if (await isRunning(lab, name)) throw new Error(`${name} is on already`);
-  await within({ ...options, what: `${name} to start`, seconds: limits.node }, async (limit) =>
-    machineOf(lab, name).start(lab, name, limit),
+  await within({ ...options, what: `${name} to start`, seconds: timeouts.node }, async (deadline) =>
+    driverFor(lab, name).start(lab, name, deadline),
   );
   await shapePorts(lab, cables(node), (await readState(lab)).shape);
   if (options.wait ?? true) await answers(lab, node, options);
 }
 
-/** A node's cables. @throws if it is off: its cables are removed with it and connected at the next start. */
-async function cablesOf(lab: Lab, name: string): Promise<string[]> {
+/**
+ * A node's links.
+ * @throws if the node is off: its links are removed with it, and created at the next start
+ */
+async function runningNodeLinks(lab: Lab, name: string): Promise<string[]> {
   const node = await nodeNamed(lab, name);
   if (!(await isRunning(lab, name))) throw new Error(`${name} is off`);
   return cables(node);
 }
 
-/** Disconnects a node's cables. */
-export const cut = async (lab: Lab, name: string): Promise<void> => plug(lab, await cablesOf(lab, name), 'down');
+/** Disconnects a node from the network. */
+export const cut = async (lab: Lab, name: string): Promise<void> => plug(lab, await runningNodeLinks(lab, name), 'down');
 
-/** Connects them again. */
-export const mend = async (lab: Lab, name: string): Promise<void> => plug(lab, await cablesOf(lab, name), 'up');
+/** Reconnects a node after `cut`. */
+export const mend = async (lab: Lab, name: string): Promise<void> => plug(lab, await runningNodeLinks(lab, name), 'up');
 
-/** Limits the line of every node, or removes the limit; also applies to nodes that are started later. */
+/** Limits the bandwidth to every node, or removes the limit. Also applies to nodes that are started later. */
 export async function shape(lab: Lab, how: Shape | undefined): Promise<void> {
   const state = await readState(lab);
   for (const node of state.nodes) if (await isRunning(lab, node.name)) await shapePorts(lab, cables(node), how);
   await writeState(lab, { ...state, shape: how });
 }
 
-/** Limits the operator's outgoing line, but not those of the nodes; or removes the limit. */
+/** Limits the outgoing bandwidth of the operator's machine only, or removes the limit. */
 export const shapeOperator = (lab: Lab, how: Shape | undefined): Promise<void> => shapePorts(lab, ['br0'], how);
 
 /** The nodes, and whether each is running. */

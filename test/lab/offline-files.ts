@@ -18,18 +18,18 @@ export async function pack(stage: Stage, version: string, bundle: string, spec: 
   const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(bundle, 'barque.json'), 'utf8')));
   const images = parts.filter((part): part is ImagePart => part.kind === 'image' && !part.name.includes('keepalived'));
   await archive(directory, bundle, images);
-  const named = (word: string) => images.find(({ name }) => name.includes(word))?.name ?? '';
+  const findImageName = (fragment: string) => images.find(({ name }) => name.includes(fragment))?.name ?? '';
   const { network, endpoint } = clusterSpec.parse(spec);
   const manifest = flannelManifest({ podSubnet: network.podSubnet, endpoint }, 'vxlan', {
-    flannel: named('/flannel:'),
-    plugin: named('/flannel-cni-plugin:'),
+    flannel: findImageName('/flannel:'),
+    plugin: findImageName('/flannel-cni-plugin:'),
   });
   await writeFile(join(directory, 'flannel.yaml'), manifest);
-  await writeFile(join(directory, 'pause-image'), named('/pause:'));
+  await writeFile(join(directory, 'pause-image'), findImageName('/pause:'));
   return directory;
 }
 
-/** An archive with all images in the OCI layout, for `ctr images import`. */
+/** Writes images.tar in the OCI layout, for `ctr images import`. */
 export async function archive(directory: string, bundle: string, images: readonly ImagePart[]): Promise<void> {
   const manifests = images.map(({ name, digest, size }) => ({
     mediaType: 'application/vnd.oci.image.manifest.v1+json',

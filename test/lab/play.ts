@@ -6,17 +6,17 @@ import { openStage, type Scenario, Told } from './scenarios/stage.ts';
 export interface Played {
   /** Whether all checks passed. */
   readonly passed: boolean;
-  /** It was stopped from outside before any check had failed. */
+  /** Whether the scenario was aborted before any check had failed. */
   readonly interrupted: boolean;
   readonly seconds: number;
   /** The time budgets that it exceeded. */
   readonly missed: readonly string[];
-  /** The lines with which it reported what it measured. */
+  /** The measurements that it reported. */
   readonly measured: readonly string[];
 }
 
 export interface PlayOptions {
-  /** After a failure its directories stay. */
+  /** Keeps the scenario's directories after a failure. */
   readonly keep: boolean;
   readonly signal: AbortSignal;
   readonly print?: (line: string) => void;
@@ -30,11 +30,11 @@ const graceMs = 30_000;
 /** Runs a scenario, and leaves its nodes as they are. */
 export async function runScenario({ name, shows, minutes, run }: Scenario, options: PlayOptions): Promise<Played> {
   const { keep, print = say, onFailure } = options;
-  const from = performance.now();
+  const startedAt = performance.now();
   print(`${name}: ${shows}`);
-  const limit = AbortSignal.timeout(minutes * 60_000);
+  const timeout = AbortSignal.timeout(minutes * 60_000);
   const failure = new AbortController();
-  const signal = AbortSignal.any([options.signal, limit, failure.signal]);
+  const signal = AbortSignal.any([options.signal, timeout, failure.signal]);
   setMaxListeners(0, signal);
   const measured: string[] = [];
   const stage = openStage(signal, print, (line) => {
@@ -56,13 +56,13 @@ export async function runScenario({ name, shows, minutes, run }: Scenario, optio
     passed = stage.failures() === 0;
   } catch (error) {
     if (!(error instanceof Told)) print(`  FAIL  ${error instanceof Error ? (error.stack ?? error.message) : String(error)}`);
-    if (limit.aborted) print(`  FAIL  not done within ${minutes} min`);
+    if (timeout.aborted) print(`  FAIL  not done within ${minutes} min`);
   }
   const interrupted = !passed && stop.isClean;
   options.signal.removeEventListener('abort', noteInterruption);
   signal.removeEventListener('abort', abandon);
   clearTimeout(grace);
-  const seconds = Math.round((performance.now() - from) / 1000);
+  const seconds = Math.round((performance.now() - startedAt) / 1000);
   if (!passed && !options.signal.aborted) await onFailure?.();
   if (passed || !keep) {
     // ends the processes that a failed scenario has left running
@@ -81,18 +81,18 @@ export async function play(scenario: Scenario, options: PlayOptions): Promise<Pl
   return played;
 }
 
-/** What is missing on this machine and cannot be installed, one line each. Installs Debian packages if possible. */
+/** Installs missing Debian packages if possible, and lists the prerequisites that are still missing. */
 export async function lacking(signal: AbortSignal): Promise<string[]> {
-  const lacks = async () =>
-    (await missing()).map(({ what, for: whom }) => `${what} (for ${whom === 'kit' ? 'the kit' : 'nodes'})`);
-  if ((await lacks()).length === 0) return [];
+  const listMissing = async () =>
+    (await missing()).map(({ what, for: purpose }) => `${what} (for ${purpose === 'kit' ? 'the kit' : 'nodes'})`);
+  if ((await listMissing()).length === 0) return [];
   await provide(['nodes', 'kit'], signal).catch(() => undefined);
-  return await lacks();
+  return await listMissing();
 }
 
 export const say = (line: string): void => void process.stdout.write(`${line}\n`);
 
-/** Aborted when this process is ended. */
+/** Returns a signal that is aborted on SIGINT or SIGTERM. */
 export function untilEnded(): AbortSignal {
   const abort = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM'] as const) process.once(name, () => abort.abort(new Error(`ended by ${name}`)));

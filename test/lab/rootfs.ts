@@ -9,14 +9,14 @@ export type NodeImage = 'node' | 'node-bare' | 'vm' | 'vm-selinux';
 export type LayerName = 'netbase' | 'tools';
 
 const recipe = (name: 'node' | 'vm' | 'layer' | 'tools'): string => join(import.meta.dirname, 'rootfs', name);
-const made = async (lab: Lab, name: string, script: string): Promise<string> =>
+const cachePath = async (lab: Lab, name: string, script: string): Promise<string> =>
   join(lab.cache, 'rootfs', `${name}-${recipeKey(await readFile(script))}`);
 
 /** The read-only file system that all nodes share. Creating it takes about half a minute, once. */
 export async function nodeTree(lab: Lab, name: NodeImage, signal?: AbortSignal): Promise<string> {
   const script = recipe(name.startsWith('vm') ? 'vm' : 'node');
   const path = await madeOnce(
-    await made(lab, name, script),
+    await cachePath(lab, name, script),
     async (work) => {
       const tar = join(work, 'tree.tar');
       await run(script, [name, tar], { signal });
@@ -33,7 +33,7 @@ export async function nodeTree(lab: Lab, name: NodeImage, signal?: AbortSignal):
 export async function layerTar(lab: Lab, name: LayerName, signal?: AbortSignal): Promise<string> {
   const script = recipe(name === 'tools' ? name : 'layer');
   const path = await madeOnce(
-    await made(lab, name, script),
+    await cachePath(lab, name, script),
     async (work) => {
       await run(script, [name, join(work, 'layer.tar')], { signal });
     },
@@ -42,12 +42,12 @@ export async function layerTar(lab: Lab, name: LayerName, signal?: AbortSignal):
   return join(path, 'layer.tar');
 }
 
-/** Whether the file systems of containers and of the images' base layer are made. */
+/** Whether the containers' file systems and the images' base layer are already built. */
 export async function hasFileSystems(lab: Lab): Promise<boolean> {
   const paths = [
-    made(lab, 'node', recipe('node')),
-    made(lab, 'node-bare', recipe('node')),
-    made(lab, 'netbase', recipe('layer')),
+    cachePath(lab, 'node', recipe('node')),
+    cachePath(lab, 'node-bare', recipe('node')),
+    cachePath(lab, 'netbase', recipe('layer')),
   ];
   return (await Promise.all(paths)).every((path) => existsSync(path));
 }

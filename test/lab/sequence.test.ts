@@ -10,8 +10,12 @@ const fail = () => Promise.reject(new Error('failed'));
 
 type Fake = readonly [name: string, etcd?: Sharing['etcd'], leaves?: Sharing['leaves']];
 
-/** What happens to a lab whose clusters are numbers. A scenario named `fails` fails. */
-async function eventsOf(fakes: readonly Fake[], driver: Partial<LabDriver<number>> = {}, options: Partial<SequenceOptions> = {}) {
+/** Runs fake scenarios on a fake lab whose clusters are numbers, and returns the events. A scenario named `fails` fails. */
+async function recordEvents(
+  fakes: readonly Fake[],
+  driver: Partial<LabDriver<number>> = {},
+  options: Partial<SequenceOptions> = {},
+) {
   const events: string[] = [];
   let clusters = 0;
   const scenarios = fakes.map(([name, etcd, leaves = 'healthy']): SharingScenario<number> => {
@@ -36,26 +40,26 @@ async function eventsOf(fakes: readonly Fake[], driver: Partial<LabDriver<number
   return events.join(', ');
 }
 
-test('a cluster is handed on until a scenario changes it', async () => {
+test('a cluster is reused until a scenario changes it', async () => {
   const reused: boolean[] = [];
   const fakes: Fake[] = [
     ['a', 'external'],
     ['b', 'external', 'changed'],
     ['c', 'external'],
   ];
-  expect(await eventsOf(fakes, {}, { onPlayed: (_, __, one) => void reused.push(one) })).toBe(
+  expect(await recordEvents(fakes, {}, { onPlayed: (_, __, one) => void reused.push(one) })).toBe(
     'a on 1, b on 1, clear, c on 2, clear',
   );
   expect(reused).toEqual([false, true, false]);
 });
 
-test('another topology, and a scenario with its own nodes, get an empty lab', async () => {
-  expect(await eventsOf([['a', 'external'], ['b', 'stacked'], ['own']])).toBe('a on 1, clear, b on 2, clear, own, clear');
+test('the lab is cleared for another etcd topology, and for a scenario with its own nodes', async () => {
+  expect(await recordEvents([['a', 'external'], ['b', 'stacked'], ['own']])).toBe('a on 1, clear, b on 2, clear, own, clear');
 });
 
 test('after a failure the next scenario gets a new cluster', async () => {
   expect(
-    await eventsOf([
+    await recordEvents([
       ['fails', 'external'],
       ['b', 'external'],
     ]),
@@ -65,7 +69,7 @@ test('after a failure the next scenario gets a new cluster', async () => {
 test('an unhealthy cluster is replaced', async () => {
   const isHealthy = () => Promise.resolve(false);
   expect(
-    await eventsOf(
+    await recordEvents(
       [
         ['a', 'external'],
         ['b', 'external'],
@@ -76,23 +80,23 @@ test('an unhealthy cluster is replaced', async () => {
 });
 
 test('a failed deployment is removed, and the sequence continues', async () => {
-  expect(await eventsOf([['a', 'external'], ['own']], { deploy: fail })).toBe('clear, own, clear');
+  expect(await recordEvents([['a', 'external'], ['own']], { deploy: fail })).toBe('clear, own, clear');
 });
 
-test('a skipped scenario does not end the sharing', async () => {
+test('a cluster is still reused after a skipped scenario', async () => {
   const skips: SequenceOptions['skips'] = ({ name }) => Promise.resolve(name === 'own');
-  expect(await eventsOf([['a', 'external'], ['own'], ['b', 'external']], {}, { skips })).toBe('a on 1, b on 1, clear');
+  expect(await recordEvents([['a', 'external'], ['own'], ['b', 'external']], {}, { skips })).toBe('a on 1, b on 1, clear');
 });
 
-test('with --keep the first failure leaves its nodes', async () => {
-  expect(await eventsOf([['fails', 'external'], ['b']], {}, { keep: true })).toBe('fails on 1');
+test('with --keep the sequence stops at the first failure and leaves the nodes running', async () => {
+  expect(await recordEvents([['fails', 'external'], ['b']], {}, { keep: true })).toBe('fails on 1');
 });
 
-const played = (run: (stage: Stage) => Promise<void>, until = signal, onFailure = () => Promise.resolve()): Promise<Played> =>
+const runFake = (run: (stage: Stage) => Promise<void>, until = signal, onFailure = () => Promise.resolve()): Promise<Played> =>
   runScenario({ name: 'fake', shows: '', minutes: 1, run }, { keep: false, signal: until, print, onFailure });
 
 test('a missed time budget is reported, and does not fail a scenario', async () => {
-  const result = await played(({ budget }) => {
+  const result = await runFake(({ budget }) => {
     budget('short', 3000, 3000);
     budget('long', 3001, 3000);
     return Promise.resolve();
@@ -102,7 +106,7 @@ test('a missed time budget is reported, and does not fail a scenario', async () 
 
 test('a failed check fails a scenario, and evidence is collected', async () => {
   const onFailure = vi.fn(() => Promise.resolve());
-  expect(await played(({ check }) => check('no write is lost', fail), signal, onFailure)).toMatchObject({
+  expect(await runFake(({ check }) => check('no write is lost', fail), signal, onFailure)).toMatchObject({
     passed: false,
     interrupted: false,
   });
@@ -111,7 +115,7 @@ test('a failed check fails a scenario, and evidence is collected', async () => {
 
 test.each([false, true])('an aborted scenario counts as interrupted unless a check had failed: %s', async (hasFailed) => {
   const stop = new AbortController();
-  const result = await played(async ({ check, step }) => {
+  const result = await runFake(async ({ check, step }) => {
     if (hasFailed) await check('earlier', fail);
     await step('aborted', () => (stop.abort(), fail()));
   }, stop.signal);
@@ -122,7 +126,7 @@ test('a scenario that ignores its signal is abandoned', async ({ onTestFinished 
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
   onTestFinished(() => void vi.useRealTimers());
   const stop = new AbortController();
-  const result = played(() => new Promise(() => undefined), stop.signal);
+  const result = runFake(() => new Promise(() => undefined), stop.signal);
   stop.abort();
   await vi.advanceTimersByTimeAsync(30_000);
   expect((await result).passed).toBe(false);

@@ -2,15 +2,15 @@ import type { Played } from './play.ts';
 import type { EtcdTopology, SharingScenario } from './scenarios/shared-cluster.ts';
 import type { Scenario, Stage } from './scenarios/stage.ts';
 
-/** What a sequence of scenarios does with a lab. */
+/** The lab operations that a sequence of scenarios needs. */
 export interface LabDriver<C> {
   /** Runs a scenario, and leaves its nodes as they are. */
   readonly run: (scenario: Scenario) => Promise<Played>;
   /** Deploys the standard cluster, with a workspace that lasts until `clear`. */
   readonly deploy: (stage: Stage, etcd: EtcdTopology) => Promise<C>;
-  /** Whether a cluster that a scenario has used is fit for the next one. */
+  /** Whether the next scenario can reuse a cluster. */
   readonly isHealthy: (cluster: C) => Promise<boolean>;
-  /** The same cluster, whose commands end with this stage. */
+  /** Binds a cluster to a stage, so that its commands are aborted with that stage. */
   readonly bind: (stage: Stage, cluster: C) => C;
   /** Removes all nodes. */
   readonly clear: () => Promise<void>;
@@ -20,12 +20,12 @@ export interface SequenceOptions {
   /** Ends at the first failure, and leaves its nodes running. */
   readonly keep: boolean;
   readonly signal: AbortSignal;
-  /** Asked just before each scenario. */
+  /** Whether to skip a scenario. Called just before it would run. */
   readonly skips: (scenario: Scenario) => Promise<boolean>;
-  readonly onPlayed: (scenario: Scenario, played: Played, reusedCluster: boolean) => void;
+  readonly onPlayed: (scenario: Scenario, outcome: Played, reusedCluster: boolean) => void;
 }
 
-/** Plays scenarios in their order. One that passes and leaves the standard cluster healthy hands it on to the next. */
+/** Runs scenarios in order. If one passes and leaves the standard cluster healthy, the next one reuses that cluster. */
 export async function playSequence<C>(
   scenarios: readonly SharingScenario<C>[],
   lab: LabDriver<C>,
@@ -49,10 +49,10 @@ export async function playSequence<C>(
       shared.held = { etcd: shares.etcd, cluster };
       return shares.run(stage, lab.bind(stage, cluster));
     };
-    const played = await lab.run({ ...scenario, run });
-    onPlayed(scenario, played, reuses);
-    if (keep && !played.passed) return;
-    if (!played.passed || shares?.leaves !== 'healthy') await clear();
+    const outcome = await lab.run({ ...scenario, run });
+    onPlayed(scenario, outcome, reuses);
+    if (keep && !outcome.passed) return;
+    if (!outcome.passed || shares?.leaves !== 'healthy') await clear();
   }
   if (shared.held !== undefined) await clear();
 }

@@ -26,14 +26,14 @@ describe("the lab's spec", () => {
     expect(spec.endpoint).toEqual({ kind: 'keepalived', address: '10.78.0.5' });
   });
 
-  it('switches no preflight check off, and allows cgroup v1 only where a user would have to', () => {
+  it('disables no preflight check, and allows cgroup v1 only where a user would have to', () => {
     expect(labSpecYaml(nodes, { cgroups: 1 })).not.toContain('ignorePreflightErrors');
     expect(labSpecYaml(nodes, { cgroups: 1 })).toContain('failCgroupV1: false');
     expect(labSpecYaml(nodes, { cgroups: 2 })).not.toContain('failCgroupV1');
     expect(labSpecYaml(nodes, { cgroups: 1, kubernetes: '1.34.4' })).not.toContain('failCgroupV1');
   });
 
-  it('has no exceptions for virtual machines', () => {
+  it('has no container workarounds for virtual machines', () => {
     expect(labSpec(nodesFor({ masters: 1, workers: 0, cards: 1, vms: ['m1'] }))).not.toHaveProperty('merge');
   });
 

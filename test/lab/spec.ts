@@ -14,7 +14,7 @@ export interface SpecOptions {
   readonly cgroups?: 1 | 2;
   /** The NIC for the cluster; SSH always uses the first. */
   readonly card?: 1 | 2;
-  /** By default a VIP on that card. */
+  /** By default a VIP on that NIC. */
   readonly endpoint?: z.input<typeof clusterSpec>['endpoint'];
 }
 
@@ -22,7 +22,7 @@ type Spec = z.input<typeof clusterSpec>;
 
 export const containerdInContainer = { plugins: { 'io.containerd.cri.v1.runtime': { restrict_oom_score_adj: true } } };
 
-/** The settings that system containers force; README.md explains each. None of them switches a preflight check off. */
+/** The settings that system containers require; README.md explains each. None of them disables a preflight check. */
 function containerSettings(kubernetes: string, cgroups: 1 | 2): NonNullable<Spec['merge']> {
   // what Barque advises every user whose hosts have cgroup v1
   const kubelet = cgroups === 1 && releaseOf(kubernetes)?.cgroup === 'v2' && { kubelet: { failCgroupV1: false } };

@@ -18,33 +18,30 @@ export interface Size {
   readonly cards: 1 | 2;
   /** The names of the nodes that are virtual machines. */
   readonly vms?: readonly string[];
-  /** Their processors; by default two. With one, QEMU 7.2 never panics a kernel that patches its own code. */
+  /** The CPUs of each VM; by default two. With one, QEMU 7.2 never panics a kernel that patches its own code. */
   readonly cpus?: number | undefined;
 }
 
-/** The networks of the first and the second cards; the operator's machine is host 1 on both. */
+/** The networks of the first and the second NIC; the operator's machine is host 1 on both. */
 export const networks = ['10.77.0', '10.78.0'] as const;
-/** The VIP of the Kubernetes API, on the network of the given card. */
-export const virtualAddress = (card: 1 | 2): string => `${networks[card === 1 ? 0 : 1]}.5`;
-/** The name of the operator's end of a node's cable. */
-export const cable = (node: string, card: number): string => `${node}e${card}`;
-export const cables = (node: LabNode): string[] => node.addresses.map((_, card) => cable(node.name, card));
+/** The VIP of the Kubernetes API, on the network of the given NIC. */
+export const virtualAddress = (nic: 1 | 2): string => `${networks[nic === 1 ? 0 : 1]}.5`;
+/** The name of the bridge side of a node's link. */
+export const cable = (node: string, nic: number): string => `${node}e${nic}`;
+export const cables = (node: LabNode): string[] => node.addresses.map((_, nic) => cable(node.name, nic));
 
-/**
- * The hardware address of a card, which stays the same after a power cut. (udev would change a random one during boot, after
- * other nodes have learned it.)
- */
+/** The MAC address of a NIC, which survives a power cut. udev would change a random one during boot, after other nodes have cached it. */
 export const hardwareAddress = (address: string): string =>
   ['02', '00', ...address.split('.').map((byte) => Number(byte).toString(16).padStart(2, '0'))].join(':');
 
-/** m1 and so on from host 11, w1 and so on from host 21. */
-export function nodesFor({ masters, workers, cards, vms = [], cpus }: Size): LabNode[] {
+/** Builds the node list: masters m1, m2, … from host address 11, workers w1, w2, … from 21. */
+export function nodesFor({ masters, workers, cards: nics, vms = [], cpus }: Size): LabNode[] {
   if (!(masters >= 1 && masters <= 9 && workers >= 0 && workers <= 200))
     throw new Error('a lab has 1 to 9 masters and 0 to 200 workers');
   const node = (role: LabNode['role'], host: number, index: number): LabNode => ({
     name: `${role[0] ?? ''}${index + 1}`,
     role,
-    addresses: networks.slice(0, cards).map((network) => `${network}.${host + index}`),
+    addresses: networks.slice(0, nics).map((network) => `${network}.${host + index}`),
   });
   const nodes = [
     ...Array.from({ length: masters }, (_, i) => node('master', 11, i)),

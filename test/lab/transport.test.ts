@@ -14,31 +14,31 @@ import { readState } from './state.ts';
  * running lab: BARQUE_LAB_TESTS=1 npm run lab -- exec npx vitest run test/lab/transport.test.ts
  */
 const lab = labFromEnvironment();
-const wanted = process.env['BARQUE_LAB_TESTS'] === '1';
+const isEnabled = process.env['BARQUE_LAB_TESTS'] === '1';
 
 const never = new AbortController().signal;
 const sudo: Become = { kind: 'sudo', secret: 'sudo' };
 const su: Become = { kind: 'su', secret: 'root' };
-const ours = rootScript('IFS= read -r line; printf "<%s>" "$line"; id -u');
+const echoScript = rootScript('IFS= read -r line; printf "<%s>" "$line"; id -u');
 const alphabet = Buffer.from(Array.from({ length: 256 }, (_, i) => i));
 const everyByte = Buffer.concat([alphabet, alphabet, randomBytes(3_000_000)]);
 
-describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TESTS is not 1)'}`, () => {
+describe.skipIf(!isEnabled)(`a real node${isEnabled ? '' : ' (skipped: BARQUE_LAB_TESTS is not 1)'}`, () => {
   let address = '';
   let key = '';
   let admin: Transport;
   const cleanup: (() => Promise<unknown>)[] = [];
 
   /** Connects with its own secrets, so that refusals in other tests have no effect. */
-  async function login(over: Partial<Target['access']>, secrets: Record<string, string> = {}): Promise<Transport> {
-    const made = await workspace({}, { key, login: password, sudo: password, root: password, ...secrets });
+  async function login(overrides: Partial<Target['access']>, secrets: Record<string, string> = {}): Promise<Transport> {
+    const fixture = await workspace({}, { key, login: password, sudo: password, root: password, ...secrets });
     const target: Target = {
       name: 'm1',
       address,
       port: 22,
-      access: { user: 'ops', auth: { kind: 'password', secret: 'login' }, become: { kind: 'none' }, ...over },
+      access: { user: 'ops', auth: { kind: 'password', secret: 'login' }, become: { kind: 'none' }, ...overrides },
     };
-    const transport = await connect(target, made.deps, never).finally(() => cleanup.push(made.dispose));
+    const transport = await connect(target, fixture.deps, never).finally(() => cleanup.push(fixture.dispose));
     cleanup.push(() => transport.close());
     return transport;
   }
@@ -51,13 +51,13 @@ describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TEST
     await onNode(`printf "%b" "${text}" >${path} && ${reload}`);
   }
   const sudoers = (line: string) => withFile('/etc/sudoers.d/zz-test', `${line}\\n`);
-  const mark = async () => (await onNode('date +%s')).trim();
-  const said = async (since: string, what: string) =>
-    Number(await onNode(`journalctl --since=@${since} -o cat | grep -c "${what}"`));
+  const readNodeTime = async () => (await onNode('date +%s')).trim();
+  const countJournalLines = async (since: string, pattern: string) =>
+    Number(await onNode(`journalctl --since=@${since} -o cat | grep -c "${pattern}"`));
 
   /** Tests a way of becoming root: the user is root, and every byte is transferred unchanged in both directions. */
-  async function proven(transport: Transport): Promise<void> {
-    const stream = await transport.startRoot(ours, never);
+  async function assertRootAccess(transport: Transport): Promise<void> {
+    const stream = await transport.startRoot(echoScript, never);
     await stream.write(Buffer.from('ours\n'));
     expect((await collect(stream)).toString()).toBe('<ours>0\n');
     await stream.closed;
@@ -72,23 +72,23 @@ describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TEST
     key = await readFile(files.key(lab), 'utf8');
     admin = await login({ user: 'root', auth: { kind: 'key', secret: 'key' } });
     // A separate administrative connection, independent of those in the tests.
-    const mine = cleanup.splice(0);
+    const adminCleanup = cleanup.splice(0);
     afterAll(async () => {
-      for (const end of mine.reverse()) await end();
+      for (const end of adminCleanup.reverse()) await end();
     });
   });
   afterEach(async () => {
     for (const end of cleanup.splice(0).reverse()) await end();
   });
 
-  it('can be reached as root with a key', async () => proven(admin));
+  it('can be reached as root with a key', async () => assertRootAccess(admin));
 
-  it('allows becoming root with sudo and a password', async () => proven(await login({ become: sudo })));
+  it('allows becoming root with sudo and a password', async () => assertRootAccess(await login({ become: sudo })));
 
   it('allows becoming root with sudo without a password, and the password is discarded', async () => {
     await sudoers('ops ALL=(ALL) NOPASSWD: ALL');
-    await proven(await login({ become: sudo }));
-    await proven(await login({ become: { kind: 'sudo' } }));
+    await assertRootAccess(await login({ become: sudo }));
+    await assertRootAccess(await login({ become: { kind: 'sudo' } }));
   });
 
   it.each([
@@ -99,15 +99,15 @@ describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TEST
     'Defaults !use_pty',
   ])('allows becoming root with sudo and `%s`', async (line) => {
     await sudoers(line);
-    await proven(await login({ become: sudo }));
+    await assertRootAccess(await login({ become: sudo }));
   });
 
   it('allows becoming root with sudo that requires a terminal and no password', async () => {
     await sudoers('Defaults requiretty\\nops ALL=(ALL) NOPASSWD: ALL');
-    await proven(await login({ become: sudo }));
+    await assertRootAccess(await login({ become: sudo }));
   });
 
-  it('allows becoming root with su', async () => proven(await login({ become: su })));
+  it('allows becoming root with su', async () => assertRootAccess(await login({ become: su })));
 
   it.each([
     ['sudo', sudo, 'root.refused', 'true', 'sudo.*1 incorrect password attempt\\|ops : 1 incorrect password attempt'],
@@ -119,24 +119,24 @@ describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TEST
       'sudo.*auth.*failure',
     ],
     ['su', su, 'root.refused', 'true', 'FAILED SU'],
-  ] as const)('counts one attempt for a wrong password with %s', async (_, become, code, setup, counted) => {
+  ] as const)('counts one attempt for a wrong password with %s', async (_, become, code, setup, logPattern) => {
     await onNode(setup);
     cleanup.push(() => onNode('rm -f /etc/sudoers.d/zz-test'));
-    const since = await mark();
+    const since = await readNodeTime();
     const transport = await login({ become }, { sudo: 'wrong', root: 'wrong' });
-    const problems = await Promise.all([1, 2, 3].map(() => problemOf(transport.startRoot(ours, never))));
+    const problems = await Promise.all([1, 2, 3].map(() => problemOf(transport.startRoot(echoScript, never))));
     expect(problems.map((p) => p.code).sort()).toEqual([code, 'ssh.credential-refused', 'ssh.credential-refused']);
     await transport.close();
-    expect(await said(since, counted)).toBe(1);
+    expect(await countJournalLines(since, logPattern)).toBe(1);
   });
 
   it('reports a user without sudo, and a sudo that needs a password that is not in the spec', async () => {
     await onNode('useradd -m guest 2>/dev/null; echo guest:lab | chpasswd');
     cleanup.push(() => onNode('userdel -rf guest >/dev/null 2>&1'));
-    expect((await problemOf((await login({ user: 'guest', become: sudo })).startRoot(ours, never))).code).toBe(
+    expect((await problemOf((await login({ user: 'guest', become: sudo })).startRoot(echoScript, never))).code).toBe(
       'root.not-allowed',
     );
-    expect((await problemOf((await login({ become: { kind: 'sudo' } })).startRoot(ours, never))).code).toBe(
+    expect((await problemOf((await login({ become: { kind: 'sudo' } })).startRoot(echoScript, never))).code).toBe(
       'root.password-needed',
     );
   });
@@ -144,7 +144,7 @@ describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TEST
   it('reports missing sudo', async () => {
     await onNode('chmod 000 /usr/bin/sudo; mv /usr/bin/sudo /usr/bin/sudo.away');
     cleanup.push(() => onNode('mv /usr/bin/sudo.away /usr/bin/sudo; chmod 4755 /usr/bin/sudo'));
-    expect((await problemOf((await login({ become: sudo })).startRoot(ours, never))).code).toBe('root.missing');
+    expect((await problemOf((await login({ become: sudo })).startRoot(echoScript, never))).code).toBe('root.missing');
   });
 
   it.each([
@@ -162,7 +162,7 @@ describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TEST
         );
       await onNode(`chage -d 0 ${user}`);
       cleanup.push(() => onNode(`chage -d $(($(date +%s) / 86400)) ${user}`));
-      const attempt = login(access).then((transport) => transport.startRoot(ours, never));
+      const attempt = login(access).then((transport) => transport.startRoot(echoScript, never));
       expect(await problemOf(attempt)).toMatchObject({ code: 'ssh.password-expired', params: { user } });
     },
   );
@@ -170,7 +170,7 @@ describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TEST
   it("reports root's expired password with su", async () => {
     await onNode('chage -d 0 root');
     cleanup.push(() => onNode('chage -d $(($(date +%s) / 86400)) root'));
-    expect(await problemOf((await login({ become: su })).startRoot(ours, never))).toMatchObject({
+    expect(await problemOf((await login({ become: su })).startRoot(echoScript, never))).toMatchObject({
       code: 'ssh.password-expired',
       params: { user: 'root' },
     });
@@ -182,13 +182,13 @@ describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TEST
       'PasswordAuthentication no\\nKbdInteractiveAuthentication yes\\n',
       'systemctl restart ssh',
     );
-    await proven(await login({ become: sudo }));
+    await assertRootAccess(await login({ become: sudo }));
   });
 
-  it('refuses a login once', async () => {
-    const since = await mark();
+  it('tries a wrong password only once', async () => {
+    const since = await readNodeTime();
     expect((await problemOf(login({}, { login: 'wrong' }))).code).toBe('ssh.login-refused');
-    expect(await said(since, 'Failed password for ops')).toBe(1);
+    expect(await countJournalLines(since, 'Failed password for ops')).toBe(1);
   });
 
   it('works with a hardened host: TMOUT, umask 077, output in the profile, one session', async () => {
@@ -201,14 +201,14 @@ describe.skipIf(!wanted)(`a real node${wanted ? '' : ' (skipped: BARQUE_LAB_TEST
     );
     for (const become of [sudo, su]) {
       const transport = await login({ become });
-      const stream = await transport.startRoot(ours, never);
-      expect((await problemOf(transport.startRoot(ours, never))).code).toBe('ssh.no-more-sessions');
+      const stream = await transport.startRoot(echoScript, never);
+      expect((await problemOf(transport.startRoot(echoScript, never))).code).toBe('ssh.no-more-sessions');
       // Longer than TMOUT, by the node's own clock.
       await onNode('sleep 2');
       await stream.write(Buffer.from('ours\n'));
       expect((await collect(stream)).toString()).toBe('<ours>0\n');
       await stream.closed;
-      await proven(transport);
+      await assertRootAccess(transport);
     }
   });
 });

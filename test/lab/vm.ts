@@ -9,35 +9,35 @@ import { files, type Lab } from './settings.ts';
 import { nodeNamed } from './state.ts';
 import { cable, hardwareAddress, networks, type LabNode } from './topology.ts';
 
-const fileOf = (lab: Lab, name: string, file: string): string => join(files.node(lab, name), file);
+const nodeFile = (lab: Lab, name: string, file: string): string => join(files.node(lab, name), file);
 
-/** Whether a node was made as a virtual machine. */
-export const exists = (lab: Lab, name: string): boolean => existsSync(fileOf(lab, name, 'disk.img'));
+/** Whether a node is a virtual machine. */
+export const exists = (lab: Lab, name: string): boolean => existsSync(nodeFile(lab, name, 'disk.img'));
 
-const networkUnit = (address: string, card: number): string =>
+const networkUnit = (address: string, nic: number): string =>
   [
     ...['[Match]', `MACAddress=${hardwareAddress(address)}`, '[Network]', `Address=${address}/24`],
-    ...(card === 0 ? [`Gateway=${networks[0]}.1`, `DNS=${networks[0]}.1`] : []),
+    ...(nic === 0 ? [`Gateway=${networks[0]}.1`, `DNS=${networks[0]}.1`] : []),
     '',
   ].join('\n');
 
 /**
- * Makes the kernel take its time stamp counter for 7.5 GHz, so that its clock runs at about a third of the real speed. A whole control plane
- * has more periodic work than two emulated processors can do in real time. Periodic ticks are not misled by this.
+ * Tells the kernel that the TSC runs at 7.5 GHz, which slows its clock to about a third. A control plane has more periodic work than
+ * two emulated CPUs can do in real time. Periodic ticks are not affected.
  */
 const slowClock = ' nohz=off tsc=reliable tsc_early_khz=7500000';
 
 /** Writes a machine's disk: the shared file system, with the node's own files and its addresses. */
 export async function make(lab: Lab, node: LabNode, tree: string): Promise<void> {
-  const file = (name: string): string => fileOf(lab, node.name, name);
+  const file = (name: string): string => nodeFile(lab, node.name, name);
   const root = file('root');
   await run('cp', ['-a', tree, root]);
   await run('cp', ['-a', '--remove-destination', `${file('upper')}/.`, root]);
   await rm(join(root, 'etc/resolv.conf'));
   await symlink('../run/systemd/resolve/stub-resolv.conf', join(root, 'etc/resolv.conf'));
   await mkdir(join(root, 'etc/systemd/network'), { recursive: true });
-  for (const [card, address] of node.addresses.entries())
-    await writeFile(join(root, `etc/systemd/network/10-nic${card}.network`), networkUnit(address, card));
+  for (const [nic, address] of node.addresses.entries())
+    await writeFile(join(root, `etc/systemd/network/10-nic${nic}.network`), networkUnit(address, nic));
   const contexts = join(root, 'etc/selinux/default/contexts/files/file_contexts');
   const isSelinux = existsSync(contexts);
   // here, because a relabelling at the first boot would take minutes
@@ -53,11 +53,11 @@ export async function make(lab: Lab, node: LabNode, tree: string): Promise<void>
 
 /** Turns a machine on; its console goes to the file `log`. A reboot from inside keeps the process. */
 export async function start(lab: Lab, name: string, signal?: AbortSignal): Promise<void> {
-  const file = (one: string): string => fileOf(lab, name, one);
+  const file = (one: string): string => nodeFile(lab, name, one);
   const { addresses, cpus = 2 } = await nodeNamed(lab, name);
-  const nics = addresses.flatMap((address, card) => [
-    ...['-netdev', `tap,id=nic${card},ifname=${cable(name, card)},script=no,downscript=no`],
-    ...['-device', `virtio-net-pci,netdev=nic${card},mac=${hardwareAddress(address)},romfile=`],
+  const nics = addresses.flatMap((address, nic) => [
+    ...['-netdev', `tap,id=nic${nic},ifname=${cable(name, nic)},script=no,downscript=no`],
+    ...['-device', `virtio-net-pci,netdev=nic${nic},mac=${hardwareAddress(address)},romfile=`],
   ]);
   const qemu = [
     ...['qemu-system-x86_64', '-nodefaults', '-display', 'none', '-daemonize', '-pidfile', file('pid')],
@@ -69,21 +69,21 @@ export async function start(lab: Lab, name: string, signal?: AbortSignal): Promi
     ...['-serial', `file:${file('log')}`, ...nics],
   ];
   await inLab(lab, qemu, { signal });
-  for (const card of addresses.keys()) await inLab(lab, ['ip', 'link', 'set', cable(name, card), 'master', `br${card}`, 'up']);
+  for (const nic of addresses.keys()) await inLab(lab, ['ip', 'link', 'set', cable(name, nic), 'master', `br${nic}`, 'up']);
 }
 
 /** The id of a machine's process. After a crash, the id in the file may belong to another one. */
-async function processOf(lab: Lab, name: string): Promise<number | undefined> {
-  const pid = Number(await readFile(fileOf(lab, name, 'pid'), 'utf8').catch(() => ''));
+async function findQemuPid(lab: Lab, name: string): Promise<number | undefined> {
+  const pid = Number(await readFile(nodeFile(lab, name, 'pid'), 'utf8').catch(() => ''));
   const command = await readFile(`/proc/${pid}/cmdline`, 'utf8').catch(() => '');
-  return command.includes(fileOf(lab, name, 'disk.img')) ? pid : undefined;
+  return command.includes(nodeFile(lab, name, 'disk.img')) ? pid : undefined;
 }
 
-export const isRunning = async (lab: Lab, name: string): Promise<boolean> => (await processOf(lab, name)) !== undefined;
+export const isRunning = async (lab: Lab, name: string): Promise<boolean> => (await findQemuPid(lab, name)) !== undefined;
 
 /** Kills a machine like a power cut. */
 export async function kill(lab: Lab, name: string, signal?: AbortSignal): Promise<void> {
-  const pid = await processOf(lab, name);
+  const pid = await findQemuPid(lab, name);
   if (pid !== undefined) process.kill(pid, 'SIGKILL');
   while (await isRunning(lab, name)) await sleep(50, undefined, signal && { signal });
 }

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** What to wait for, the time limit, and who is told about it. */
+/** What to wait for, the time limit, and a callback (`tell`) for progress messages. */
 export interface Wait {
   /** Such as `m1 to answer on SSH`. */
   readonly what: string;
@@ -21,25 +21,25 @@ export interface Wait {
 export async function within<T>(wait: Wait, work: (signal: AbortSignal) => Promise<T>): Promise<T> {
   const { what, seconds, signal, tell, tellAfterSeconds = 5, hint } = wait;
   const timeout = AbortSignal.timeout(seconds * 1000);
-  const both = signal ? AbortSignal.any([signal, timeout]) : timeout;
-  const over = new AbortController();
-  const telling = sleep(tellAfterSeconds * 1000, undefined, { signal: over.signal, ref: false }).then(
+  const combinedSignal = signal ? AbortSignal.any([signal, timeout]) : timeout;
+  const finished = new AbortController();
+  const reportTimer = sleep(tellAfterSeconds * 1000, undefined, { signal: finished.signal, ref: false }).then(
     () => tell?.(`waiting for ${what}, ${seconds} s at most`),
     () => undefined,
   );
-  const ended = new Promise<never>((_, reject) => {
-    const reason = () => reject(new Error('ended'));
-    if (both.aborted) reason();
-    else both.addEventListener('abort', reason, { once: true });
+  const aborted = new Promise<never>((_, reject) => {
+    const onAbort = () => reject(new Error('ended'));
+    if (combinedSignal.aborted) onAbort();
+    else combinedSignal.addEventListener('abort', onAbort, { once: true });
   });
   try {
-    return await Promise.race([work(both), ended]);
+    return await Promise.race([work(combinedSignal), aborted]);
   } catch (error) {
     signal?.throwIfAborted();
     if (!timeout.aborted) throw error;
     throw new Error(`waited ${seconds} s for ${what}, and no longer${hint === undefined ? '' : `: ${hint}`}`, { cause: error });
   } finally {
-    over.abort();
-    await telling;
+    finished.abort();
+    await reportTimer;
   }
 }

@@ -3,44 +3,45 @@ import { cordonedBySite, customizeHosts } from './workloads.ts';
 import type { Life } from './life.ts';
 import type { Episode, EpisodeKind } from './story.ts';
 
-type Play = (life: Life, episode: Episode) => Promise<void>;
+type RunEpisode = (life: Life, episode: Episode) => Promise<void>;
 
-const chosen = (all: readonly string[], pick: number): string => all[pick % all.length] ?? assert.fail('nothing to choose');
+const choose = (all: readonly string[], pick: number): string => all[pick % all.length] ?? assert.fail('nothing to choose');
 /** A master that is removed or replaced would lose the site's cordon. */
 const removableMaster = ({ site, masters }: Life, pick: number): string =>
-  chosen(
+  choose(
     masters.filter((master) => master !== cordonedBySite(site)),
     pick,
   );
 
-const plain =
-  (words: (life: Life, pick: number) => readonly string[]): Play =>
+const singleCommand =
+  (args: (life: Life, pick: number) => readonly string[]): RunEpisode =>
   (life, { pick, disruptions: [disruption] }) =>
-    life.operate({ words: words(life, pick), disruption });
+    life.operate({ words: args(life, pick), disruption });
 
 const maintenance =
-  (action: 'cordon' | 'drain'): Play =>
+  (action: 'cordon' | 'drain'): RunEpisode =>
   async (life, { pick, disruptions: [first, second] }) => {
-    const node = chosen(life.site.workers, pick);
-    const [words, isDrained] = [['node', action, node], action === 'drain'];
-    if (isDrained) await life.operator.prepareDrain(words);
-    await life.operate({ words, disruption: first, done: () => void (life.maintenance = { node, isDrained }) });
+    const node = choose(life.site.workers, pick);
+    const [args, isDrained] = [['node', action, node], action === 'drain'];
+    if (isDrained) await life.operator.prepareDrain(args);
+    await life.operate({ words: args, disruption: first, done: () => void (life.maintenance = { node, isDrained }) });
     await life.operate({ words: ['node', 'uncordon', node], disruption: second, done: () => (life.maintenance = undefined) });
   };
 
-/** What was written since the backup is gone by design, and so are later backups' promises about it. */
-const restored = (life: Life, backup: string): void => void (life.client.acknowledged = [...(life.backups.get(backup) ?? [])]);
+/** A restore discards later writes by design, so only those from before the backup are expected. */
+const resetExpectedWrites = (life: Life, backup: string): void =>
+  void (life.client.acknowledged = [...(life.backups.get(backup) ?? [])]);
 
 /** The backups from before the upgrade. */
-const earlier = new WeakMap<Life, readonly string[]>();
+const backupsBeforeUpgrade = new WeakMap<Life, readonly string[]>();
 
-export const episodes: Readonly<Record<EpisodeKind, Play>> = {
-  backup: plain(() => ['backup']),
-  apply: plain(({ operator }) => ['apply', '-b', operator.bundle]),
-  verify: plain(() => ['verify']),
-  renew: plain(() => ['certs', 'renew']),
-  defrag: plain(() => ['etcd', 'defrag']),
-  drill: plain((_, pick) => ['drill', '--fault', chosen(['api-server', 'etcd-leader', 'keepalived'], pick)]),
+export const episodes: Readonly<Record<EpisodeKind, RunEpisode>> = {
+  backup: singleCommand(() => ['backup']),
+  apply: singleCommand(({ operator }) => ['apply', '-b', operator.bundle]),
+  verify: singleCommand(() => ['verify']),
+  renew: singleCommand(() => ['certs', 'renew']),
+  defrag: singleCommand(() => ['etcd', 'defrag']),
+  drill: singleCommand((_, pick) => ['drill', '--fault', choose(['api-server', 'etcd-leader', 'keepalived'], pick)]),
   cordon: maintenance('cordon'),
   drain: maintenance('drain'),
 
@@ -60,10 +61,10 @@ export const episodes: Readonly<Record<EpisodeKind, Play>> = {
 
   reboot: async (life, { pick, disruptions: [disruption] }) => {
     // both workers, or one master
-    const nodes = pick % 2 === 0 ? life.site.workers : [chosen(life.masters, pick)];
-    const words = ['reboot', ...nodes.flatMap((node) => ['--node', node])];
-    await life.operator.prepareDrain(words);
-    await life.operate({ words, disruption, spares: disruption?.kind === 'power cut' ? nodes : [] });
+    const nodes = pick % 2 === 0 ? life.site.workers : [choose(life.masters, pick)];
+    const args = ['reboot', ...nodes.flatMap((node) => ['--node', node])];
+    await life.operator.prepareDrain(args);
+    await life.operate({ words: args, disruption, spares: disruption?.kind === 'power cut' ? nodes : [] });
   },
 
   shutdown: async (life, { disruptions: [first, second] }) => {
@@ -75,17 +76,17 @@ export const episodes: Readonly<Record<EpisodeKind, Play>> = {
   },
 
   restore: async (life, { pick, disruptions: [disruption] }) => {
-    const usable = [...life.backups.keys()].filter((name) => !earlier.get(life)?.includes(name));
-    const backup = chosen(usable, pick);
-    const words = ['restore', backup, '--confirm', (await life.operator.spec()).name];
+    const usable = [...life.backups.keys()].filter((name) => !backupsBeforeUpgrade.get(life)?.includes(name));
+    const backup = choose(usable, pick);
+    const args = ['restore', backup, '--confirm', (await life.operator.spec()).name];
     // a master that is off at the start is left out, and must stay off
-    const isSparing = disruption?.kind === 'power cut' && disruption.at === 0;
+    const excludesMasters = disruption?.kind === 'power cut' && disruption.at === 0;
     await life.operate({
-      words,
+      words: args,
       disruption,
-      spares: isSparing ? life.masters : [],
+      spares: excludesMasters ? life.masters : [],
       stopsWorkloads: true,
-      done: () => restored(life, backup),
+      done: () => resetExpectedWrites(life, backup),
     });
   },
 
@@ -113,28 +114,33 @@ export const episodes: Readonly<Record<EpisodeKind, Play>> = {
 
   upgrade: async (life, { disruptions: [disruption] }) => {
     const { operator, site } = life;
-    const words = await operator.prepareUpgrade(['upgrade', '-b', site.bundles.next]);
+    const args = await operator.prepareUpgrade(['upgrade', '-b', site.bundles.next]);
     const done = () => {
       operator.bundle = site.bundles.next;
-      earlier.set(
+      backupsBeforeUpgrade.set(
         life,
         [...life.backups.keys()].filter((name) => name !== life.newestBackup),
       );
     };
-    await life.operate({ words, disruption, done });
+    await life.operate({ words: args, disruption, done });
   },
 
   'go back': async (life, { disruptions: [disruption] }) => {
     const { operator, site } = life;
     const [backup = ''] = life.backups.keys();
-    const words = ['restore', backup, '-b', site.bundles.deployed, '--confirm', (await operator.spec()).name];
+    const args = ['restore', backup, '-b', site.bundles.deployed, '--confirm', (await operator.spec()).name];
     const done = async () => {
       operator.bundle = site.bundles.deployed;
-      restored(life, backup);
-      // Barque has said that the hosts are reset
+      resetExpectedWrites(life, backup);
+      // a rollback resets the hosts, as Barque has warned
       await customizeHosts(site);
     };
-    await life.operate({ words, disruption: disruption?.kind === 'kill' ? disruption : undefined, stopsWorkloads: true, done });
+    await life.operate({
+      words: args,
+      disruption: disruption?.kind === 'kill' ? disruption : undefined,
+      stopsWorkloads: true,
+      done,
+    });
   },
 };
 

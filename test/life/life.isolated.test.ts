@@ -11,11 +11,11 @@ import { Life } from './life.ts';
 import { simulatedSite } from './simulated-site.ts';
 import { storyOf } from './story.ts';
 
-// BARQUE_SEQUENCES=1000 plays more, beginning with the seed in BARQUE_SEED.
+// BARQUE_SEQUENCES=1000 runs more, beginning with the seed in BARQUE_SEED.
 const count = Number(process.env['BARQUE_SEQUENCES'] ?? 12);
 const firstSeed = Number(process.env['BARQUE_SEED'] ?? 1);
 /** Sequences mostly wait for their hosts, so several run at once, each on its own cluster. */
-const lanes = Math.min(count, 3);
+const concurrency = Math.min(count, 3);
 
 const practices = vi.hoisted(() => new Map<string, Practice>());
 
@@ -37,7 +37,7 @@ vi.mock('../../electron/engine/simulator/saved/autosave.ts', async (original) =>
   return { Autosave: OnClose };
 });
 
-async function lived(seed: number, lane: number, log: string[]): Promise<Life> {
+async function runSequence(seed: number, lane: number, log: string[]): Promise<Life> {
   const [topology, masters] = [seed % 2 === 0 ? 'external' : 'stacked', seed % 7 === 0 ? 1 : 3] as const;
   const variant = { name: `life ${lane}`, prepare: () => undefined };
   const { practice, spec } = await savedCluster(masters, 3, { topology, spare: ['worker-3'], variant });
@@ -75,28 +75,28 @@ async function lived(seed: number, lane: number, log: string[]): Promise<Life> {
 }
 
 test(
-  'seeded operations with kills, power cuts and faults keep data, edits and workloads, and Barque’s advice leads out',
+  'seeded operations with kills, power cuts and faults preserve data, edits and workloads, and succeed when Barque’s advice is followed',
   { timeout: 180_000 + count * 30_000 },
   async () => {
     const seeds = Array.from({ length: count }, (_, at) => firstSeed + at);
-    const [failures, tally] = [new Array<string>(), new Map<string, number>()];
+    const [failures, counts] = [new Array<string>(), new Map<string, number>()];
     const lane = async (at: number) => {
       for (let seed = seeds.shift(); seed !== undefined && failures.length < 20; seed = seeds.shift()) {
         const log = [`seed ${seed}`];
         try {
-          const { operator, operations } = await lived(seed, at, log);
-          for (const [what, times] of [...operator.tally, ['operations', operations] as const])
-            tally.set(what, (tally.get(what) ?? 0) + times);
+          const { operator, operations } = await runSequence(seed, at, log);
+          for (const [what, occurrences] of [...operator.tally, ['operations', operations] as const])
+            counts.set(what, (counts.get(what) ?? 0) + occurrences);
         } catch (error) {
           failures.push([...log, error instanceof Error ? error.message : String(error)].join('\n'));
           process.stdout.write(`${failures.at(-1)}\n\n`);
         }
       }
     };
-    await Promise.all(Array.from({ length: lanes }, (_, at) => lane(at)));
+    await Promise.all(Array.from({ length: concurrency }, (_, at) => lane(at)));
     if (process.env['BARQUE_SEQUENCES'] !== undefined)
-      process.stdout.write(`${JSON.stringify(Object.fromEntries([...tally].sort()))}\n`);
+      process.stdout.write(`${JSON.stringify(Object.fromEntries([...counts].sort()))}\n`);
     expect(failures.map((log) => log.split('\n')[0])).toEqual([]);
-    expect(tally.get('operations')).toBe(3 * count);
+    expect(counts.get('operations')).toBe(3 * count);
   },
 );

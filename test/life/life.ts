@@ -18,11 +18,11 @@ export interface Operation {
   readonly spares?: readonly string[];
   /** Whether it stops the workloads by design. */
   readonly stopsWorkloads?: true;
-  /** Brings the expectations up to date, after its success. */
+  /** Updates the expected state after the operation has succeeded. */
   readonly done?: () => Promise<void> | void;
 }
 
-/** A cluster in use, and the judge of what operations do to it. */
+/** Runs operations on a cluster with workloads, and checks the invariants after each. */
 export class Life {
   readonly operator: Operator;
   readonly client: Client;
@@ -53,7 +53,9 @@ export class Life {
   }
 
   settled(): Promise<void> {
-    return this.site.eventually('every node and pod is in order', 240, () => checkNodesAndPods(this.site, this.#expected));
+    return this.site.eventually('every node and pod is in its expected state', 240, () =>
+      checkNodesAndPods(this.site, this.#expected),
+    );
   }
 
   async begin(): Promise<void> {
@@ -62,44 +64,44 @@ export class Life {
     await enforcePolicy(this.site);
     await this.client.write();
     await this.operator.run(['backup']);
-    await this.#noteBackups([...this.client.acknowledged]);
+    await this.#recordBackups([...this.client.acknowledged]);
   }
 
-  async plant(pick: number, spares: readonly string[] = []): Promise<void> {
-    const masters = this.masters.filter((master) => !spares.includes(master));
+  async plant(pick: number, excludedHosts: readonly string[] = []): Promise<void> {
+    const masters = this.masters.filter((master) => !excludedHosts.includes(master));
     this.#fault = faultOf(this.site, masters, pick);
     const { what, finding, plant } = this.#fault;
     this.operator.note('fault', what);
     await plant();
-    await this.site.eventually('the fault is named', 60, async () => {
+    await this.site.eventually('the fault is reported', 60, async () => {
       const { verdict, findings } = await this.site.health();
-      const isNamed = findings.some(({ problem: { code, host } }) => code === finding.code && host === finding.host);
-      assert.ok(isNamed && verdict !== 'healthy', `${verdict}: ${findings.map(described).join('\n')}`);
+      const isReported = findings.some(({ problem: { code, host } }) => code === finding.code && host === finding.host);
+      assert.ok(isReported && verdict !== 'healthy', `${verdict}: ${findings.map(described).join('\n')}`);
     });
   }
 
-  /** Runs one operation to its success, and judges the cluster. */
-  async operate({ words, disruption, spares = [], stopsWorkloads, done }: Operation): Promise<void> {
+  /** Runs one operation until it succeeds, and checks the cluster. */
+  async operate({ words: args, disruption, spares: excludedHosts = [], stopsWorkloads, done }: Operation): Promise<void> {
     const { site, operator, client } = this;
     const from = performance.now();
-    site.say(`${++this.operations}. barque ${words.map((word) => word.replace(/^\/.*\//, '')).join(' ')}`);
+    site.say(`${++this.operations}. barque ${args.map((word) => word.replace(/^\/.*\//, '')).join(' ')}`);
     this.#rows += `row ${this.operations}\n`;
     await Promise.all(site.workers.map((worker) => site.writeFile(worker, `${volumePath}/rows`, this.#rows)));
-    if (disruption?.kind === 'fault' && !this.isShutDown) await this.plant(disruption.pick, spares);
+    if (disruption?.kind === 'fault' && !this.isShutDown) await this.plant(disruption.pick, excludedHosts);
     const before = [...client.acknowledged];
-    const hosts = [...this.masters, ...site.workers].filter((host) => !spares.includes(host));
-    let cut: readonly string[] = [];
-    const down = await client.during(async () => void (cut = await operator.run(words, disruption, hosts)));
-    if (!stopsWorkloads && !site.workers.some((worker) => cut.includes(worker)))
-      assert.deepEqual(down, [], 'workloads had no Ready replica');
-    await this.#noteBackups(before);
+    const hosts = [...this.masters, ...site.workers].filter((host) => !excludedHosts.includes(host));
+    let poweredOff: readonly string[] = [];
+    const unavailable = await client.during(async () => void (poweredOff = await operator.run(args, disruption, hosts)));
+    if (!stopsWorkloads && !site.workers.some((worker) => poweredOff.includes(worker)))
+      assert.deepEqual(unavailable, [], 'workloads had no Ready replica');
+    await this.#recordBackups(before);
     await done?.();
-    if (!this.isShutDown) await this.#judge();
-    else assert.notEqual((await site.health()).works, 'yes', 'a cluster that is shut down is said to work');
+    if (!this.isShutDown) await this.#checkInvariants();
+    else assert.notEqual((await site.health()).works, 'yes', 'status reports that a shut-down cluster works');
     site.say(`  ${((performance.now() - from) / 1000).toFixed(0)} s`);
   }
 
-  async #noteBackups(acknowledged: readonly string[]): Promise<void> {
+  async #recordBackups(acknowledged: readonly string[]): Promise<void> {
     for (const { name } of await listBackups(await openWorkspace(this.site.workspace)))
       if (!this.backups.has(name)) this.backups.set(name, acknowledged);
   }
@@ -108,7 +110,7 @@ export class Life {
     return [...this.backups.keys()].sort().at(-1) ?? assert.fail('no backup');
   }
 
-  async #judge(): Promise<void> {
+  async #checkInvariants(): Promise<void> {
     const { site } = this;
     if (this.#fault) {
       const { findings } = await site.health();

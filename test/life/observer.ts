@@ -3,9 +3,9 @@ import { z } from 'zod';
 import { replicas } from './workloads.ts';
 import type { Site } from './site.ts';
 
-// What somebody with kubectl sees, without Barque.
+// Observes the cluster with kubectl, independent of Barque.
 
-const listed = z.object({
+const objectList = z.object({
   items: z.array(
     z.object({
       kind: z.string(),
@@ -22,16 +22,16 @@ const listed = z.object({
     }),
   ),
 });
-type Item = z.infer<typeof listed>['items'][number];
+type Item = z.infer<typeof objectList>['items'][number];
 
 const list = async (site: Site, ...args: readonly string[]): Promise<Item[]> =>
-  listed.parse(JSON.parse(await site.kubectl('get', ...args, '-o', 'json'))).items;
+  objectList.parse(JSON.parse(await site.kubectl('get', ...args, '-o', 'json'))).items;
 const isReady = ({ metadata, status }: Item): boolean =>
   metadata.deletionTimestamp === undefined && status.conditions.some((one) => one.type === 'Ready' && one.status === 'True');
-const workloadOf = ({ metadata }: Item): string => metadata.labels['k8s-app'] ?? '';
+const workloadName = ({ metadata }: Item): string => metadata.labels['k8s-app'] ?? '';
 const names = (items: readonly Item[]): string[] => items.map(({ metadata }) => metadata.name).sort();
-const readyIn = (pods: readonly Item[], workload: string): number =>
-  pods.filter((pod) => workloadOf(pod) === workload && isReady(pod)).length;
+const countReady = (pods: readonly Item[], workload: string): number =>
+  pods.filter((pod) => workloadName(pod) === workload && isReady(pod)).length;
 
 export interface Expected {
   readonly nodes: readonly string[];
@@ -50,8 +50,8 @@ export async function checkNodesAndPods(site: Site, { nodes, cordoned, isDrained
       ready: names(found.filter(isReady)),
       notReady: names(found.filter((node) => !isReady(node))),
       cordoned: names(found.filter(({ spec }) => spec.unschedulable)),
-      replicas: Object.fromEntries(Object.keys(replicas).map((name) => [name, readyIn(pods, name)])),
-      unreadyPods: names(pods.filter((pod) => !isReady(pod) && !['db', 'crashing'].includes(workloadOf(pod)))),
+      replicas: Object.fromEntries(Object.keys(replicas).map((name) => [name, countReady(pods, name)])),
+      unreadyPods: names(pods.filter((pod) => !isReady(pod) && !['db', 'crashing'].includes(workloadName(pod)))),
     },
     {
       ...{ ready: nodes.toSorted(), notReady: [], cordoned: cordoned.toSorted() },
@@ -64,7 +64,7 @@ export async function checkNodesAndPods(site: Site, { nodes, cordoned, isDrained
 export class Client {
   #count = 0;
   acknowledged: string[] = [];
-  /** All that were ever acknowledged. */
+  /** The number of writes that were ever acknowledged. */
   total = 0;
 
   constructor(private readonly site: Site) {}
@@ -82,20 +82,23 @@ export class Client {
     return this.acknowledged.filter((name) => !found.has(`secret/${name}`));
   }
 
-  /** Writes during the work, and looks at the workloads. @returns those that had no Ready replica at some time */
+  /**
+   * Writes and polls the workloads while `work` runs.
+   * @returns the workloads that had no Ready replica at some time
+   */
   async during(work: () => Promise<void>): Promise<string[]> {
     const { site } = this;
     const done = new AbortController();
-    const down = new Set<string>();
+    const unavailable = new Set<string>();
     const watching = (async () => {
       while (!done.signal.aborted) {
         await this.write();
         const pods = await list(site, 'pods').catch(() => undefined);
-        for (const workload of ['db', 'shop']) if (pods && readyIn(pods, workload) === 0) down.add(workload);
+        for (const workload of ['db', 'shop']) if (pods && countReady(pods, workload) === 0) unavailable.add(workload);
         await site.nextLook(done.signal);
       }
     })();
     await work().finally(() => (done.abort(), watching));
-    return [...down];
+    return [...unavailable];
   }
 }

@@ -11,11 +11,11 @@ import { kubeletEdit } from './workloads.ts';
 import type { Site } from './site.ts';
 import type { Disruption } from './story.ts';
 
-type Words = readonly string[];
+type Args = readonly string[];
 const names = z.array(z.string());
 
 /** The commands of Barque that a problem's remedies name. */
-const commandsIn = (problems: readonly Problem[]): string[] =>
+const findAdvisedCommands = (problems: readonly Problem[]): string[] =>
   problems.flatMap((one) =>
     [
       ...explain(one, 'en')
@@ -24,7 +24,7 @@ const commandsIn = (problems: readonly Problem[]): string[] =>
     ].map(([, word = '']) => word),
   );
 
-/** Gives a command until it has succeeded, and does nothing else than what Barque advises. */
+/** Repeats a command until it succeeds. Between attempts it does only what Barque advises. */
 export class Operator {
   bundle: string;
   /** How often each disruption has happened, and each advice was followed. */
@@ -35,9 +35,9 @@ export class Operator {
     this.bundle = site.bundles.deployed;
   }
 
-  note(what: string, more = ''): void {
+  note(what: string, detail = ''): void {
     this.tally.set(what, (this.tally.get(what) ?? 0) + 1);
-    this.site.say(`  ${what}${more === '' ? '' : `: ${more}`}`);
+    this.site.say(`  ${what}${detail === '' ? '' : `: ${detail}`}`);
   }
 
   async spec(): Promise<ClusterSpec> {
@@ -45,16 +45,16 @@ export class Operator {
   }
 
   /** The options that give a command a changed spec. */
-  async withSpec(change: (spec: ClusterSpec) => ClusterSpec): Promise<Words> {
+  async withSpec(change: (spec: ClusterSpec) => ClusterSpec): Promise<Args> {
     const path = `${this.site.workspace}.yaml`;
     await writeFile(path, yaml(change(await this.spec())));
     return ['-f', path];
   }
 
-  /** Reads the forecast of a command that drains, and follows its advice about images. */
-  async prepareDrain(words: Words): Promise<void> {
+  /** Dry-runs a command that drains, and follows its advice about images. */
+  async prepareDrain(args: Args): Promise<void> {
     const { site } = this;
-    const { warnings } = await site.barque([...words, '--dry-run']).ended;
+    const { warnings } = await site.barque([...args, '--dry-run']).ended;
     for (const { code, params, host } of warnings.map(({ problem }) => problem)) {
       if (code !== 'leave.local-images') continue;
       const others = [...site.workers, site.spare].filter((worker) => worker !== host);
@@ -64,30 +64,31 @@ export class Operator {
   }
 
   /** The options that an upgrade needs on this site, by the advice of its dry runs. */
-  async prepareUpgrade(words: Words): Promise<Words> {
-    let given = words;
+  async prepareUpgrade(args: Args): Promise<Args> {
+    let current = args;
     for (let attempt = 0; attempt < 3; attempt++) {
-      const ended = await this.site.barque([...given, '--dry-run']).ended;
+      const ended = await this.site.barque([...current, '--dry-run']).ended;
       if (ended.status === 0) break;
-      given = await this.#advised(ended, given, given);
+      current = await this.#followAdvice(ended, current, current);
     }
-    await this.prepareDrain(given);
-    return given;
+    await this.prepareDrain(current);
+    return current;
   }
 
   /**
-   * @param hosts those that a power cut may hit
+   * @param hosts the hosts that a power cut may hit
    * @returns the hosts that lost power
    */
-  async run(words: Words, disruption?: Disruption, hosts: readonly string[] = []): Promise<string[]> {
-    const cut = disruption?.kind === 'power cut' ? hosts[disruption.pick % hosts.length] : undefined;
-    let ended = await this.#first(words, disruption, cut);
-    const lost = this.#outage && cut !== undefined ? [cut] : [];
-    let given = words;
+  async run(args: Args, disruption?: Disruption, hosts: readonly string[] = []): Promise<string[]> {
+    const powerCutHost = disruption?.kind === 'power cut' ? hosts[disruption.pick % hosts.length] : undefined;
+    let ended = await this.#runFirstAttempt(args, disruption, powerCutHost);
+    const lost = this.#outage && powerCutHost !== undefined ? [powerCutHost] : [];
+    let current = args;
     for (let attempt = 0; ended.status !== 0; attempt++) {
-      assert.ok(attempt < 6, `the advice does not lead out: ${lastWords(ended)}`);
-      given = ended.status === null ? await this.#afterKill(words, disruption) : await this.#advised(ended, given, words);
-      ended = await this.site.barque(given).ended;
+      assert.ok(attempt < 6, `the command still fails after following the advice: ${lastWords(ended)}`);
+      current =
+        ended.status === null ? await this.#commandAfterKill(args, disruption) : await this.#followAdvice(ended, current, args);
+      ended = await this.site.barque(current).ended;
     }
     await this.#outage;
     this.#outage = undefined;
@@ -98,7 +99,7 @@ export class Operator {
     return lost;
   }
 
-  async #first(words: Words, disruption: Disruption | undefined, cut: string | undefined): Promise<Ended> {
+  async #runFirstAttempt(args: Args, disruption: Disruption | undefined, powerCutHost: string | undefined): Promise<Ended> {
     const { site } = this;
     const cutPower = (host: string, seconds: number, moment: string): Promise<void> => {
       this.note('power cut', `${host}, ${moment}`);
@@ -109,13 +110,13 @@ export class Operator {
       return off;
     };
     const at = disruption && 'at' in disruption ? disruption.at : undefined;
-    if (cut !== undefined && at === 0) await cutPower(cut, 20, 'before the command');
+    if (powerCutHost !== undefined && at === 0) await cutPower(powerCutHost, 20, 'before the command');
     let events = 0;
-    const barque = site.barque(words, {
+    const barque = site.barque(args, {
       onEvent: (event) => {
         if ((event.type !== 'resource-changing' && event.type !== 'step-started') || ++events !== at) return;
         const moment = `at ${event.step}${'what' in event ? `, ${event.what}` : ''}`;
-        if (cut !== undefined) void cutPower(cut, 5, moment).catch(() => undefined);
+        if (powerCutHost !== undefined) void cutPower(powerCutHost, 5, moment).catch(() => undefined);
         if (disruption?.kind !== 'kill') return;
         this.note('kill', moment);
         barque.kill();
@@ -124,47 +125,50 @@ export class Operator {
     return barque.ended;
   }
 
-  /** `resume` continues the latest run. After another command, or for one of several runs, the handbook says to give it again. */
-  async #afterKill(words: Words, disruption: Disruption | undefined): Promise<Words> {
+  /**
+   * `resume` continues the latest run. After another command, or for an operation of several runs, the handbook says to repeat the
+   * command.
+   */
+  async #commandAfterKill(args: Args, disruption: Disruption | undefined): Promise<Args> {
     const meanwhile = disruption?.kind === 'kill' ? disruption.meanwhile : 'nothing';
     if (meanwhile === 'nothing') {
-      const isOneRun = words[1] !== 'replace' && !(words[0] === 'restore' && words.includes('-b'));
-      return isOneRun && !['verify', 'repair'].includes(words[0] ?? '') ? ['resume'] : words;
+      const isOneRun = args[1] !== 'replace' && !(args[0] === 'restore' && args.includes('-b'));
+      return isOneRun && !['verify', 'repair'].includes(args[0] ?? '') ? ['resume'] : args;
     }
     const ended = await this.site.barque(meanwhile === 'apply' ? ['apply', '-b', this.bundle] : [meanwhile]).ended;
     this.note(`${meanwhile} meanwhile`, `exit status ${ended.status} ${ended.problems.map(({ code }) => code).join(' ')}`);
     // an apply is the second run of a replacement
-    return words[1] === 'replace' && meanwhile === 'apply' && ended.status === 0 ? ['verify'] : words;
+    return args[1] === 'replace' && meanwhile === 'apply' && ended.status === 0 ? ['verify'] : args;
   }
 
   /** Follows the advice of a refusal or a failure. @returns the next command */
-  async #advised(ended: Ended, given: Words, original: Words): Promise<Words> {
+  async #followAdvice(ended: Ended, current: Args, original: Args): Promise<Args> {
     const { site } = this;
     const { problems, notes, status } = ended;
     const codes = [...new Set(problems.map(({ code }) => code))];
     for (const code of codes) this.note(`${status === 1 ? 'failure' : 'refusal'} ${code}`);
-    // a verification fails for what it finds
+    // verify also exits with 1 when it finds a fault
     if (status === 1 && (original[0] !== 'verify' || this.#outage)) {
       assert.ok(this.#outage, `a failure without a power cut: ${lastWords(ended)}`);
       await this.#outage;
       return notes.some((line) => line.includes('barque resume')) ? ['resume'] : original;
     }
-    if (codes.includes('restore.not-named')) return [...given, '--confirm', (await this.spec()).name];
+    if (codes.includes('restore.not-named')) return [...current, '--confirm', (await this.spec()).name];
     const unmanaged = problems.find(({ code }) => code === 'upgrade.unmanaged-nodes');
     if (unmanaged) {
       await site.importImages(site.spare, names.parse(unmanaged.params['images']));
-      return [...given, '--allow-unmanaged'];
+      return [...current, '--allow-unmanaged'];
     }
     if (codes.includes('drift.edit-overwritten')) {
-      const file = given.includes('-f') ? [] : await this.withSpec(withKubeletEdit);
-      return [...given, ...file, '--discard-edits'];
+      const file = current.includes('-f') ? [] : await this.withSpec(withKubeletEdit);
+      return [...current, ...file, '--discard-edits'];
     }
     if (this.#outage ?? codes.includes('leave.still-ready')) {
       await this.#outage;
       await site.wait(10);
-      return given;
+      return current;
     }
-    const commands = commandsIn(problems);
+    const commands = findAdvisedCommands(problems);
     // a restore brings back the backup's settings
     if (codes.includes('run.not-finished') && commands.includes('apply')) return ['apply', '-b', this.bundle];
     const command = ['repair', 'start'].find((one) => commands.includes(one) && one !== original[0]);

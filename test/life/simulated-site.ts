@@ -15,39 +15,46 @@ import { type Barque, type BarqueOptions, type Ended, jsonOutput } from '../lab/
 import { healthIn } from '../lab/scenarios/health/status.ts';
 import type { Site } from './site.ts';
 
-/** A change of a simulated host, which takes no time. */
-const atOnce = (change: () => void): Promise<void> => Promise.resolve().then(change);
+/** Wraps a synchronous change of a simulated host in a promise. */
+const applyChange = (change: () => void): Promise<void> => Promise.resolve().then(change);
 
-const nobody = (): Promise<never> => Promise.reject(new Error('nobody to ask'));
+const rejectPrompt = (): Promise<never> => Promise.reject(new Error('nobody to ask'));
 
-/** A command that has printed nothing for so long waits for something that never comes. In ms. */
-const patience = 60_000;
+/** A command that prints nothing for this long is considered hung. */
+const hangTimeoutMs = 60_000;
 
 /** The command line in this process. It cannot be killed, so it is cancelled. */
 function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, 'onEvent'> = {}): Barque & { lines: string[] } {
-  const { told, read } = jsonOutput(onEvent);
+  const { collected, read } = jsonOutput(onEvent);
   const lines: string[] = [];
   const cancel = new AbortController();
   const watchdog = setTimeout(
     () => cancel.abort(new Error(`${argv.join(' ')} hangs after:\n${lines.slice(-4).join('')}`)),
-    patience,
+    hangTimeoutMs,
   );
   const console: Console = {
-    ...{ language: 'en', interactive: false, confirm: nobody, secret: nobody, line: nobody, lines: nobody },
+    ...{
+      language: 'en',
+      interactive: false,
+      confirm: rejectPrompt,
+      secret: rejectPrompt,
+      line: rejectPrompt,
+      lines: rejectPrompt,
+    },
     print: (text) => {
       watchdog.refresh();
       lines.push(text);
       read(text);
     },
     note: () => undefined,
-    problems: (problems) => told.problems.push(...problems),
-    warnings: (findings) => told.warnings.push(...findings),
+    problems: (problems) => collected.problems.push(...problems),
+    warnings: (findings) => collected.warnings.push(...findings),
   };
   const run = async (): Promise<Ended> => {
     const from = performance.now();
-    const asked = readCommandLine(argv, 'en');
-    if ('prints' in asked) throw new Error(asked.prints);
-    const status = await asked.definition.run(asked.given, console, cancel.signal).catch((error: unknown) => {
+    const parsed = readCommandLine(argv, 'en');
+    if ('prints' in parsed) throw new Error(parsed.prints);
+    const status = await parsed.definition.run(parsed.given, console, cancel.signal).catch((error: unknown) => {
       if (error instanceof ProblemError) {
         console.problems(error.problems);
         return exit.refused;
@@ -57,9 +64,9 @@ function commandLine(argv: readonly string[], { onEvent }: Pick<BarqueOptions, '
     });
     clearTimeout(watchdog);
     if (cancel.signal.reason instanceof Error && cancel.signal.reason.name !== 'AbortError') throw cancel.signal.reason;
-    const stderr = told.problems.flatMap((one) => problemLines(one, 'en')).join('\n');
+    const stderr = collected.problems.flatMap((one) => problemLines(one, 'en')).join('\n');
     const isKilled = cancel.signal.aborted && status !== exit.success;
-    return { ...told, status: isKilled ? null : status, seconds: (performance.now() - from) / 1000, stderr };
+    return { ...collected, status: isKilled ? null : status, seconds: (performance.now() - from) / 1000, stderr };
   };
   return { lines, ended: run(), kill: () => cancel.abort() };
 }
@@ -74,20 +81,20 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
   const masters = hosts.all.filter(({ role }) => role === 'master').map(({ name }) => name);
   const wait = (seconds: number) => sleep((1000 * seconds) / hosts.speed);
 
-  /** Through the endpoint, on the first master that can. */
+  /** Runs kubectl through the endpoint, on the first master where it succeeds. */
   const kubectl = async (args: readonly string[], input?: string): Promise<string> => {
     let errors = '';
     for (const master of masters) {
       if (input !== undefined) practice.harm(master).writeFile('/run/input.yaml', input);
-      const ran = await practice
+      const result = await practice
         .run(master, `${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, ...args)
         .catch(() => undefined);
-      if (ran?.status === 0) return ran.output;
-      errors += ran?.errors ?? '';
+      if (result?.status === 0) return result.output;
+      errors += result?.errors ?? '';
     }
     throw new Error(`kubectl ${args.join(' ')}: ${errors}`);
   };
-  let lastNamed = 0;
+  let lastTimestamp = 0;
   const runs = new EventEmitter();
   return {
     ...{ masters, workers: ['worker-1', 'worker-2'], spare: 'worker-3', workspace: workspace.dir, say, wait },
@@ -95,17 +102,17 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
     webhookKeys: { certificate: 'certificate', key: 'key' },
     // nothing happens to simulated hosts between changes
     nextLook: (signal) => once(runs, 'changed', { signal }).catch(() => undefined),
-    barque: (words, options) => {
+    barque: (commandArgs, options) => {
       const onEvent = (event: RunEvent): void => {
         if (event.type === 'step-finished' && event.outcome === 'changed') runs.emit('changed');
         options?.onEvent?.(event);
       };
       let started: Barque | undefined;
-      // backups and restores are named by the second
-      const isNamed = ['backup', 'restore'].includes(words[0] ?? '') && !words.includes('--dry-run');
-      const ended = sleep(isNamed ? Math.max(0, 1000 * Math.ceil(lastNamed / 1000) - Date.now()) : 0)
-        .then(() => (started = commandLine([...words, ...access], { onEvent })).ended)
-        .finally(() => (lastNamed = Date.now() + 1));
+      // backups and restores are named by a timestamp in seconds, so two must not start in the same second
+      const isTimestamped = ['backup', 'restore'].includes(commandArgs[0] ?? '') && !commandArgs.includes('--dry-run');
+      const ended = sleep(isTimestamped ? Math.max(0, 1000 * Math.ceil(lastTimestamp / 1000) - Date.now()) : 0)
+        .then(() => (started = commandLine([...commandArgs, ...access], { onEvent })).ended)
+        .finally(() => (lastTimestamp = Date.now() + 1));
       return { ended, kill: () => started?.kill() };
     },
     health: async () => {
@@ -118,7 +125,7 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
     },
     readFile: (host, path) => Promise.resolve(practice.harm(host).readFile(path)),
     writeFile: (host, path, text) =>
-      atOnce(() => {
+      applyChange(() => {
         if (text === undefined) practice.harm(host).removeFile(path);
         else practice.harm(host).writeFile(path, text);
       }),
@@ -128,9 +135,9 @@ export async function simulatedSite(practice: Practice, say: Site['say']): Promi
       else (verb === 'stop' ? stopUnit : disableUnit)(unit);
     },
     images: (host) => Promise.resolve(practice.harm(host).images()),
-    importImages: (host, names) => atOnce(() => names.forEach(practice.harm(host).importImage)),
-    joinByHand: () => atOnce(() => practice.harm('worker-3').joinLike('worker-1')),
-    powerOff: (host) => atOnce(practice.harm(host).cutPower),
+    importImages: (host, names) => applyChange(() => names.forEach(practice.harm(host).importImage)),
+    joinByHand: () => applyChange(() => practice.harm('worker-3').joinLike('worker-1')),
+    powerOff: (host) => applyChange(practice.harm(host).cutPower),
     powerOn: (host) => practice.harm(host).start(),
     reinstall: (host) => practice.harm(host).reinstall(),
     // counted in attempts, so that a busy machine does not shorten it

@@ -1,7 +1,7 @@
 import type { Barque, BarqueOptions } from '../lab/scenarios/barque.ts';
 import type { Health } from '../lab/scenarios/health/status.ts';
 
-/** A deployed cluster with its hosts, as an operator and the site's people reach it: lab nodes, or the simulator. */
+/** Access to a deployed cluster and its hosts. Implemented for lab nodes and for the simulator. */
 export interface Site {
   readonly masters: readonly string[];
   readonly workers: readonly [string, string];
@@ -17,8 +17,8 @@ export interface Site {
   /** The certificate and the key of the admission webhook, as PEM. */
   readonly webhookKeys: Readonly<Record<'certificate' | 'key', string>>;
 
-  /** `barque WORDS -w WORKSPACE --yes --json`. */
-  readonly barque: (words: readonly string[], options?: Pick<BarqueOptions, 'onEvent'>) => Barque;
+  /** Starts `barque ARGS -w WORKSPACE --yes --json`. */
+  readonly barque: (args: readonly string[], options?: Pick<BarqueOptions, 'onEvent'>) => Barque;
   readonly health: () => Promise<Health>;
   /** Independent of Barque. @throws if it fails */
   readonly kubectl: (...args: readonly string[]) => Promise<string>;
@@ -42,7 +42,7 @@ export interface Site {
 
   /** Lets time pass, by the hosts' clocks. */
   readonly wait: (seconds: number) => Promise<void>;
-  /** Resolves when an observer should look again, well within `startSeconds`; or when the signal is aborted. */
+  /** Resolves when an observer should poll again, well within `startSeconds`; or when the signal is aborted. */
   readonly nextLook: (signal: AbortSignal) => Promise<unknown>;
   /** Repeats `check` until it no longer throws. @throws its last error, after this time by the hosts' clocks */
   readonly eventually: (what: string, seconds: number, check: () => Promise<void>) => Promise<void>;

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { labLives, labStory } from '../lab/scenarios/life/life.ts';
 import { eachKindOnce, episodeKinds, storyOf } from './story.ts';
 
-it('a story has as many operations as asked for, and the same ones for the same seed', () => {
+it('a generated sequence has the requested number of operations, and is the same for the same seed', () => {
   const story = (seed: number) => storyOf(seed, { operations: 25, masters: 3, upgrades: true, disruptionEvery: 4 });
   for (let seed = 1; seed <= 20; seed++) expect(story(seed).flatMap(({ disruptions }) => disruptions)).toHaveLength(25);
   expect(story(1)).toEqual(story(1));
   expect(story(1)).not.toEqual(story(2));
 });
 
-it('the lab’s seeds draw every episode but going back, and every kind of disruption', () => {
+it('the lab’s seeds cover every operation except the rollback, and every kind of disruption', () => {
   const drawn = labLives.flatMap(({ seed, masters }) => labStory(seed, masters));
   expect(episodeKinds.filter((kind) => !drawn.some((one) => one.kind === kind))).toEqual(['go back']);
   const disruptions = new Set(drawn.flatMap((one) => one.disruptions).flatMap((one) => one?.kind ?? []));
@@ -17,7 +17,7 @@ it('the lab’s seeds draw every episode but going back, and every kind of disru
 });
 
 it.each(labLives)(
-  'the short story of life-$name has every possible operation once, an upgrade and a disruption',
+  'the short sequence of life-$name has every possible operation once, an upgrade and a disruption',
   ({ seed, masters }) => {
     const story = eachKindOnce(labStory(seed, masters), masters);
     const impossible = ['go back', ...(masters === 1 ? ['drill', 'remove and add', 'replace'] : [])];

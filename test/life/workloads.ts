@@ -3,9 +3,9 @@ import { z } from 'zod';
 import { layout } from '../../shared/model/layout.ts';
 import type { Site } from './site.ts';
 
-// What a site has made of its cluster in a year.
+// The workloads and manual edits that a cluster typically has after a year in use.
 
-/** No registry has them. At first only the second worker has `billing`. */
+/** Images that are in no registry. At first only the second worker has `billing`. */
 export const siteImages = { billing: 'site.example/billing:1', webhook: 'site.example/webhook:1' } as const;
 export const volumePath = '/data/db';
 export const kubeletEdit = { podPidsLimit: 4242 } as const;
@@ -43,7 +43,7 @@ const server = ({ shellImage }: Site) => ({
   readinessProbe: listening(8080),
 });
 
-/** Without a budget, and with a local volume on each worker. A replica starts only on its data. */
+/** A StatefulSet without a PodDisruptionBudget, with a local volume on each worker. A replica starts only if its data is there. */
 function database(site: Site): object[] {
   const storage = { accessModes: ['ReadWriteOnce'], storageClassName: '' };
   const volumes = site.workers.map((worker, at) => ({
@@ -89,7 +89,7 @@ function webhookServer({ webhookKeys: { certificate, key } }: Site): object[] {
   ];
 }
 
-/** While it does not answer, no pod is created or evicted outside its own namespace and kube-system. */
+/** A webhook that fails closed: while it is down, pods can be created or evicted only in its own namespace and kube-system. */
 const webhook = ({ webhookKeys }: Site): object => ({
   ...object('admissionregistration.k8s.io/v1', 'ValidatingWebhookConfiguration', 'policy'),
   webhooks: [
@@ -110,7 +110,7 @@ const dnsObject = z.looseObject({
 const coreDns = async (site: Site) =>
   dnsObject.parse(JSON.parse(await site.kubectl('--namespace', 'kube-system', 'get', 'deployment/coredns', '-o', 'json')));
 
-/** What a reset of the workers removes. */
+/** Imports the site's images and edits a kubelet's configuration. A reset of the workers undoes both. */
 export async function customizeHosts(site: Site): Promise<void> {
   const [first, second] = site.workers;
   await Promise.all([
@@ -150,7 +150,7 @@ export async function deployWorkloads(site: Site): Promise<void> {
   await site.kubectl('cordon', cordonedBySite(site));
 }
 
-/** Last, once its server is Ready. */
+/** Registers the admission webhook. Call it last, once its server is Ready. */
 export const enforcePolicy = (site: Site): Promise<void> => site.put(webhook(site));
 
 export async function checkEditsKept(site: Site): Promise<void> {

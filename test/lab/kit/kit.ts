@@ -17,30 +17,30 @@ import {
   type Recipe,
 } from './recipes.ts';
 
-/** Called with what is being built. */
-type Say = (line: string) => void;
+/** Receives progress messages about the build. */
+type Report = (line: string) => void;
 
-const mainOf = (recipe: Recipe): string | undefined => recipe.main && join(import.meta.dirname, 'main', recipe.main);
+const mainFilePath = (recipe: Recipe): string | undefined => recipe.main && join(import.meta.dirname, 'main', recipe.main);
 
 /** The directory for the programs of a component, whose name contains the key of its recipe. */
 export async function componentPath(lab: Lab, recipe: Recipe): Promise<string> {
-  const main = mainOf(recipe);
+  const main = mainFilePath(recipe);
   const key = recipeKey(JSON.stringify(recipe), main ? await readFile(main) : '');
   return join(lab.cache, 'kit', `${recipe.name}-${recipe.version}-${key}`);
 }
 
 /** Builds a component, unless it exists. Kubernetes takes minutes, the others at most one. */
-export async function component(lab: Lab, recipe: Recipe, say?: Say, signal?: AbortSignal): Promise<string> {
-  const begin = async (work: string): Promise<void> => {
-    say?.(`building ${recipe.name} ${recipe.version}`);
+export async function component(lab: Lab, recipe: Recipe, report?: Report, signal?: AbortSignal): Promise<string> {
+  const buildInto = async (work: string): Promise<void> => {
+    report?.(`building ${recipe.name} ${recipe.version}`);
     await build(recipe, work, signal);
   };
-  return await madeOnce(await componentPath(lab, recipe), begin, signal);
+  return await madeOnce(await componentPath(lab, recipe), buildInto, signal);
 }
 
 async function build(recipe: Recipe, work: string, signal: AbortSignal | undefined): Promise<void> {
   const source = join(work, 'source');
-  const main = mainOf(recipe);
+  const main = mainFilePath(recipe);
   const go = async (...args: string[]): Promise<string> =>
     run('go', args, {
       cwd: source,
@@ -64,12 +64,12 @@ export type Kit = ReadonlyMap<string, string>;
 export async function programsOf(
   lab: Lab,
   recipes: readonly Recipe[],
-  say?: Say,
+  report?: Report,
   signal?: AbortSignal,
 ): Promise<Map<string, string>> {
   const programs = new Map<string, string>();
   for (const recipe of recipes) {
-    const directory = await component(lab, recipe, say, signal);
+    const directory = await component(lab, recipe, report, signal);
     for (const name of Object.keys(recipe.programs)) programs.set(name, join(directory, name));
   }
   return programs;
@@ -95,8 +95,9 @@ export const hasKits =
       const packages = condaKubernetes(version);
       if (packages !== undefined && !existsSync(condaPath(lab, packages))) return false;
       const recipes = recipesFor(version);
-      const built = packages === undefined ? [kubernetes(version), ...recipes] : recipes.filter(({ name }) => name !== 'helm');
-      if (!(await hasPrograms(lab, built))) return false;
+      const recipesToBuild =
+        packages === undefined ? [kubernetes(version), ...recipes] : recipes.filter(({ name }) => name !== 'helm');
+      if (!(await hasPrograms(lab, recipesToBuild))) return false;
     }
     return true;
   };
@@ -111,20 +112,20 @@ export async function condaPrograms(lab: Lab, packages: readonly string[], signa
   return join(await madeOnce(condaPath(lab, packages), install, signal), 'conda/bin');
 }
 
-/** What the kit lacks on this machine for programs from conda-forge. */
+/** The name of the tool that conda-forge packages need, if it is missing on this machine. */
 export const lacksConda = async (): Promise<string | undefined> => ((await hasCommand('micromamba')) ? undefined : 'micromamba');
 
 /** All programs for a cluster of a version, in the versions of the catalogue. */
-export async function kit(lab: Lab, version: string, say?: Say, signal?: AbortSignal): Promise<Kit> {
-  const own = await kubernetesKit(lab, version, say, signal);
-  const recipes = recipesFor(version).filter(({ name }) => !own.has(name));
-  return new Map([...own, ...(await programsOf(lab, recipes, say, signal))]);
+export async function kit(lab: Lab, version: string, report?: Report, signal?: AbortSignal): Promise<Kit> {
+  const kubernetesBinaries = await kubernetesKit(lab, version, report, signal);
+  const recipes = recipesFor(version).filter(({ name }) => !kubernetesBinaries.has(name));
+  return new Map([...kubernetesBinaries, ...(await programsOf(lab, recipes, report, signal))]);
 }
 
-/** Kubernetes' own programs; those of conda-forge come with its Helm. */
-export async function kubernetesKit(lab: Lab, version: string, say?: Say, signal?: AbortSignal): Promise<Kit> {
+/** The Kubernetes binaries of a version. A version from conda-forge also includes conda-forge's Helm. */
+export async function kubernetesKit(lab: Lab, version: string, report?: Report, signal?: AbortSignal): Promise<Kit> {
   const packages = condaKubernetes(version);
-  if (packages === undefined) return await programsOf(lab, [kubernetes(version)], say, signal);
+  if (packages === undefined) return await programsOf(lab, [kubernetes(version)], report, signal);
   const directory = await condaPrograms(lab, packages, signal);
   return new Map([...Object.values(kubernetesPrograms).flat(), 'helm'].map((name) => [name, join(directory, name)]));
 }
@@ -138,6 +139,6 @@ export function programIn(programs: Kit, name: string): string {
 
 /** The directory with the sources of a Go module, given as `path@version`. */
 export async function sourcesOf(module: string, signal: AbortSignal): Promise<string> {
-  const said = await run('go', ['mod', 'download', '-json', module], { cwd: '/', signal });
-  return z.object({ Dir: z.string() }).parse(JSON.parse(said)).Dir;
+  const output = await run('go', ['mod', 'download', '-json', module], { cwd: '/', signal });
+  return z.object({ Dir: z.string() }).parse(JSON.parse(output)).Dir;
 }

@@ -4,7 +4,7 @@ import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { catalogued, goBuild, goMod, kubernetes, recipesFor, unserved } from './recipes.ts';
 
 describe('a recipe', () => {
-  it("uses the release of Kubernetes' own modules with the same number", () => {
+  it("pins Kubernetes' staging modules to the matching version", () => {
     const lines = goMod(kubernetes('1.35.4')).split('\n');
     expect(lines).toContain('require k8s.io/kubernetes v1.35.4');
     expect(lines).toContain('replace k8s.io/kubelet => k8s.io/kubelet v0.35.4');
@@ -24,7 +24,7 @@ describe('a recipe', () => {
   });
 });
 
-it("builds every program of the default bundle, in the catalogue's version unless that is listed as not served", () => {
+it("builds every binary of the default bundle in the catalogue's version, or in its listed substitute version", () => {
   const recipes = [kubernetes(defaultVersion), ...recipesFor(defaultVersion)];
   const built = Object.fromEntries(
     recipes.flatMap(({ programs, version }) => Object.keys(programs).map((name) => [name, version])),
@@ -34,6 +34,9 @@ it("builds every program of the default bundle, in the catalogue's version unles
     .flatMap(({ name, programs, version }) =>
       (programs === 'itself' ? [name] : Object.keys(programs)).map((program) => [program, version(catalogued(defaultVersion))]),
     );
-  const standIn = (version = '') => Object.entries(unserved).find(([listed]) => listed.endsWith(` ${version}`))?.[1] ?? version;
-  expect(built).toMatchObject(Object.fromEntries(shipped.map(([program = '', version]) => [program, standIn(version)])));
+  const substituteVersion = (version = '') =>
+    Object.entries(unserved).find(([listed]) => listed.endsWith(` ${version}`))?.[1] ?? version;
+  expect(built).toMatchObject(
+    Object.fromEntries(shipped.map(([program = '', version]) => [program, substituteVersion(version)])),
+  );
 });

@@ -11,7 +11,7 @@ export interface Recipe {
   /** The programs by name, each with its package; `.` is `main`. */
   readonly programs: Readonly<Record<string, string>>;
   readonly tags?: readonly string[];
-  /** Those of the programs that are test suites, built with `go test -c`. */
+  /** The programs that are test suites, built with `go test -c`. */
   readonly suites?: readonly string[];
   /** Linked statically with the C library. */
   readonly cgo?: boolean;
@@ -27,7 +27,7 @@ const staging = `api apiextensions-apiserver apimachinery apiserver cli-runtime 
   dynamic-resource-allocation endpointslice externaljwt kms kube-aggregator kube-controller-manager kube-proxy kube-scheduler
   kubectl kubelet metrics mount-utils pod-security-admission sample-apiserver streaming`.split(/\s+/);
 
-/** Modules of which not every proxy has the version that belongs to a release; this one is close to it. */
+/** Substitute versions for staging modules whose matching version is missing on some Go proxies. */
 const instead: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   '1.32.13': { 'k8s.io/endpointslice': 'v0.32.0' },
 };
@@ -38,9 +38,9 @@ export const kubernetesPrograms = {
   image: ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'],
 } as const;
 
-/** The version whose Kubernetes and Helm the kit takes from conda-forge: these builds are somebody else's work. */
+/** The Kubernetes and Helm versions that the kit takes from conda-forge, so that third-party builds are tested too. */
 export const condaForge = { kubernetes: '1.30.3', helm: '3.18.5' } as const;
-/** Upgrades begin with these, which are also conda-forge's. */
+/** More versions from conda-forge, which upgrade scenarios start from. */
 export const condaForgePath = ['1.31.4', '1.32.3', '1.33.4', '1.34.3'] as const;
 
 /** Kubernetes' programs, from upstream's own main packages. */
@@ -86,7 +86,7 @@ export function catalogued(version: string): Release & { readonly patch: number 
   return release;
 }
 
-/** Versions of the catalogue of which not every Go proxy serves all modules, with the nearest one that can be built. README.md lists them. */
+/** Catalogue versions whose modules some Go proxies do not serve, each with the nearest version that builds. README.md lists them. */
 export const unserved: Readonly<Record<string, string>> = {
   'containerd 2.3.9': '2.3.8',
   'crictl 1.30.1': '1.36.0',

@@ -9,7 +9,7 @@ import type { Scenario, Stage } from './stage.ts';
 import { join } from 'node:path';
 import { writeFile } from 'node:fs/promises';
 
-/** The ways to log in that sites use. Each is tested with a plan, which needs root on every node. */
+/** Tests common SSH and privilege escalation setups. Each runs `barque plan`, which needs root on every node. */
 export const access: Scenario = {
   name: 'access',
   shows: "su with root's password, requiretty, hardened hosts, an expired password, a bastion, and the first master itself",
@@ -20,12 +20,12 @@ export const access: Scenario = {
     const onAll = async (command: string) => {
       await Promise.all(cluster.nodes.map((node) => onNode(lab, node.name, command)));
     };
-    await check("su - only, with root's password", async () => {
+    await check("plan works with su and root's password, without sudo", async () => {
       await onAll('deluser -q ops sudo 2>/dev/null || gpasswd -d ops sudo >/dev/null');
-      await plans(stage, cluster, { become: { kind: 'su', secret: 'root' } });
+      await assertPlanSucceeds(stage, cluster, { become: { kind: 'su', secret: 'root' } });
     });
-    await check('su - with a wrong password: refused, and the problem names su', async () => {
-      const ended = await plan(stage, cluster, { become: { kind: 'su', secret: 'ssh-wrong' } });
+    await check('a wrong su password is refused, and the problem names su', async () => {
+      const ended = await runPlan(stage, cluster, { become: { kind: 'su', secret: 'ssh-wrong' } });
       assert.equal(ended.status, 2, lastWords(ended));
       assert.ok(
         ended.problems.some((p) => p.code === 'root.refused' && p.params['how'] === 'su'),
@@ -33,18 +33,18 @@ export const access: Scenario = {
       );
     });
     await onAll('usermod -aG sudo ops');
-    await check('sudo that requires a terminal', async () => {
+    await check('plan works with sudo and requiretty', async () => {
       await onAll("echo 'Defaults requiretty' >/etc/sudoers.d/tty && chmod 0440 /etc/sudoers.d/tty");
-      await plans(stage, cluster, {});
+      await assertPlanSucceeds(stage, cluster, {});
     });
-    await check('hardened hosts: banners, TMOUT, umask 077, noexec /tmp, one session a connection', async () => {
+    await check('plan works on hardened hosts: banners, TMOUT, umask 077, noexec /tmp, MaxSessions 1', async () => {
       await onAll(harden);
-      await plans(stage, cluster, {});
-      await plans(stage, cluster, { become: { kind: 'su', secret: 'root' } });
+      await assertPlanSucceeds(stage, cluster, {});
+      await assertPlanSucceeds(stage, cluster, { become: { kind: 'su', secret: 'root' } });
     });
     await check('an expired password is reported as such', async () => {
       await onNode(lab, 'm2', 'chage -d 0 ops');
-      const ended = await plan(stage, cluster, {});
+      const ended = await runPlan(stage, cluster, {});
       await onNode(lab, 'm2', 'chage -d -1 ops');
       assert.equal(ended.status, 2, lastWords(ended));
       assert.ok(
@@ -54,28 +54,28 @@ export const access: Scenario = {
     });
     const [first, ...others] = cluster.nodes.map((node) => node.addresses[0] ?? '');
     const bastion = { address: first ?? '', user: 'ops', auth: { kind: 'password', secret: 'ssh' } } as const;
-    const straight = async (verb: 'add' | 'delete') => {
+    const prohibitDirectRoutes = async (verb: 'add' | 'delete') => {
       for (const address of others) await inLab(lab, ['ip', 'route', verb, 'prohibit', `${address}/32`]);
     };
-    await check('through a bastion, where there is no other way', async () => {
-      await straight('add');
+    await check('plan works through a bastion when the nodes have no direct route', async () => {
+      await prohibitDirectRoutes('add');
       try {
-        const alone = await plan(stage, cluster, {});
-        assert.equal(alone.status, 2, 'the nodes can be reached without the bastion');
-        await plans(stage, cluster, { bastion });
+        const withoutBastion = await runPlan(stage, cluster, {});
+        assert.equal(withoutBastion.status, 2, 'the nodes can be reached without the bastion');
+        await assertPlanSucceeds(stage, cluster, { bastion });
       } finally {
-        await straight('delete');
+        await prohibitDirectRoutes('delete');
       }
     });
-    await check('a bastion that bars forwarding is reported as such', async () => {
+    await check('a bastion that forbids TCP forwarding is reported as such', async () => {
       await onNode(lab, 'm1', "echo 'AllowTcpForwarding no' >/etc/ssh/sshd_config.d/0bar.conf && systemctl restart ssh");
-      const ended = await plan(stage, cluster, { bastion });
+      const ended = await runPlan(stage, cluster, { bastion });
       assert.ok(
         ended.problems.some((p) => p.code === 'ssh.forwarding-refused'),
         lastWords(ended),
       );
     });
-    await check('on the first master itself, without SSH to it', () => runOnNode(stage, cluster, 'm1'));
+    await check('plan works on the first master itself, without SSH to it', () => runOnNode(stage, cluster, 'm1'));
   },
 };
 
@@ -92,7 +92,7 @@ const harden = [
 type Access = Partial<Spec['access']>;
 
 /** Plans as ops with a password and sudo, with a modified spec and a new workspace without known host keys. */
-async function plan(stage: Stage, { nodes, operator }: Cluster, change: Access) {
+async function runPlan(stage: Stage, { nodes, operator }: Cluster, change: Access) {
   const spec = labSpec(nodes);
   await operator.writeSpec({ ...spec, access: { ...spec.access, ...change } });
   await secretsFile(stage.lab);
@@ -104,8 +104,8 @@ async function plan(stage: Stage, { nodes, operator }: Cluster, change: Access) 
   return await operator.with({ workspace: join(directory, 'lab.barque'), secrets }).run('plan');
 }
 
-async function plans(stage: Stage, cluster: Cluster, change: Access): Promise<void> {
-  const ended = await plan(stage, cluster, change);
+async function assertPlanSucceeds(stage: Stage, cluster: Cluster, change: Access): Promise<void> {
+  const ended = await runPlan(stage, cluster, change);
   assert.equal(ended.status, 0, lastWords(ended));
   assert.ok(ended.plan.length > 0, 'no plan was printed');
 }

@@ -29,18 +29,18 @@ export const addWorkers: Scenario = {
     const { operator } = cluster;
     await step('apply: 3 masters, while concurrent applies are refused', async () => {
       const copy = join(await stage.directory(), 'lab.barque');
-      const meanwhile: { others?: Promise<void> } = {};
+      const concurrent: { others?: Promise<void> } = {};
       const first = operator.start('apply', {
         onEvent: (event) => {
           if (event.type !== 'step-started') return;
-          meanwhile.others ??= othersAreRefused(stage, operator, copy);
+          concurrent.others ??= assertConcurrentAppliesRefused(stage, operator, copy);
           // awaited below, so an early rejection needs a handler
-          meanwhile.others.catch(() => undefined);
+          concurrent.others.catch(() => undefined);
         },
       });
       await succeeded(first.ended);
-      assert.ok(meanwhile.others, 'no step was started');
-      await meanwhile.others;
+      assert.ok(concurrent.others, 'no step was started');
+      await concurrent.others;
     });
     await step("etcd's files have their classic names, and there are no others", async () => {
       for (const { name, addresses } of cluster.nodes.filter((node) => node.role === 'master')) {
@@ -59,17 +59,17 @@ export const addWorkers: Scenario = {
         lastWords(ended),
       );
     });
-    const before = await startedAt(stage, cluster.nodes);
+    const before = await readServiceStartTimes(stage, cluster.nodes);
     await operator.writeSpec(labSpec(all));
     const ended = await whileWriting(stage, cluster, 'two workers join', () => succeeded(operator.run('apply')));
-    await step('nothing was done again on the existing nodes', () => {
-      const done = changedSteps(ended).filter((id) => /^(init|join|etcd|images|certificates)\//.test(id));
-      const joined = done.filter((id) => id.startsWith('join/'));
-      assert.deepEqual([joined.sort(), done.filter((id) => !/\/w\d$/.test(id))], [['join/w1', 'join/w2'], []]);
+    await step('no step was repeated on the existing nodes', () => {
+      const changed = changedSteps(ended).filter((id) => /^(init|join|etcd|images|certificates)\//.test(id));
+      const joined = changed.filter((id) => id.startsWith('join/'));
+      assert.deepEqual([joined.sort(), changed.filter((id) => !/\/w\d$/.test(id))], [['join/w1', 'join/w2'], []]);
       return Promise.resolve();
     });
     await step('nothing was restarted on the existing nodes', async () => {
-      assert.deepEqual(await startedAt(stage, cluster.nodes), before);
+      assert.deepEqual(await readServiceStartTimes(stage, cluster.nodes), before);
     });
     await proveFromOutside(stage, { ...cluster, nodes: all });
     await applyAgain(stage, operator);
@@ -77,17 +77,17 @@ export const addWorkers: Scenario = {
 };
 
 /** Tests conflicts while an apply is running: the same workspace, a copy of it, and another workspace, all for the same nodes. */
-async function othersAreRefused(stage: Stage, operator: Operator, copy: string): Promise<void> {
+async function assertConcurrentAppliesRefused(stage: Stage, operator: Operator, copy: string): Promise<void> {
   await cp(operator.workspace, copy, { recursive: true, filter: (path) => !path.endsWith('lease.json') });
-  const stranger = join(await stage.directory(), 'lab.barque');
+  const otherWorkspace = join(await stage.directory(), 'lab.barque');
   const attempts = {
     'the same workspace': [operator, ['workspace.held']],
     'a copy of the workspace': [operator.with({ workspace: copy }), ['node.held']],
-    // either is reported: that somebody is working there, or what they have created by now
-    'a workspace of its own': [operator.with({ workspace: stranger }), ['node.held', 'check.other-cluster']],
+    // either code is valid: another run holds the node, or it has already created a cluster there
+    'a workspace of its own': [operator.with({ workspace: otherWorkspace }), ['node.held', 'check.other-cluster']],
   } as const;
-  for (const [what, [who, codes]] of Object.entries(attempts)) {
-    const ended: Ended = await who.run('apply');
+  for (const [what, [otherOperator, codes]] of Object.entries(attempts)) {
+    const ended: Ended = await otherOperator.run('apply');
     assert.equal(ended.status, 2, `${what}: ${lastWords(ended)}`);
     const found = ended.problems.find((p) => codes.some((code) => code === p.code));
     assert.ok(found, `${what}: ${lastWords(ended)}`);
@@ -96,8 +96,8 @@ async function othersAreRefused(stage: Stage, operator: Operator, copy: string):
 }
 
 /** When the services of each node were last started. */
-async function startedAt({ lab }: Stage, nodes: readonly LabNode[]): Promise<string[]> {
+async function readServiceStartTimes({ lab }: Stage, nodes: readonly LabNode[]): Promise<string[]> {
   const units = ['barque-containerd', 'kubelet', 'barque-etcd'].join(' ');
-  const ask = `systemctl show --property=Id,ActiveEnterTimestampMonotonic ${units}`;
-  return await Promise.all(nodes.map(async ({ name }) => `${name}\n${await onNode(lab, name, ask)}`));
+  const command = `systemctl show --property=Id,ActiveEnterTimestampMonotonic ${units}`;
+  return await Promise.all(nodes.map(async ({ name }) => `${name}\n${await onNode(lab, name, command)}`));
 }

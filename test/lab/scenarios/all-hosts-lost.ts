@@ -16,10 +16,10 @@ const withEtcd = (etcd: EtcdTopology): SharingScenario => ({
   shows: `with ${etcd} etcd`,
   minutes: 20,
   expectedSeconds: 320,
-  ...onStandardCluster(etcd, 'changed', (stage, cluster) => play(stage, cluster, etcd)),
+  ...onStandardCluster(etcd, 'changed', (stage, cluster) => restoreOnNewHosts(stage, cluster, etcd)),
 });
 
-/** All machines are lost. What is left is the workspace, with a backup. */
+/** All machines are lost; only the workspace with a backup remains. */
 export const allHostsLost: Scenario = {
   name: 'all-hosts-lost',
   shows: 'every machine is replaced by a new one: the cluster is deployed again, and a backup brings back its data and workloads',
@@ -27,22 +27,22 @@ export const allHostsLost: Scenario = {
   ...oneAfterAnother([withEtcd('external'), withEtcd('stacked')]),
 };
 
-async function play(stage: Stage, cluster: Cluster, etcd: EtcdTopology): Promise<void> {
+async function restoreOnNewHosts(stage: Stage, cluster: Cluster, etcd: EtcdTopology): Promise<void> {
   const { lab, step, say, signal } = stage;
 
   const { operator, nodes, version } = cluster;
   const kubectl = await kubectlOutside(stage, operator, version);
-  await step('a workload runs, and is saved', async () => {
+  await step('deploy a workload and take a backup', async () => {
     const image = await onNode(
       lab,
       'w1',
       '/opt/barque/bin/ctr -a /run/barque/containerd/containerd.sock -n k8s.io images ls -q | grep /busybox:',
     );
     await kubectl(['apply', '-f', '-'], { input: dump(web(image.trim().split('\n')[0] ?? '')) });
-    await serving(stage, kubectl);
+    await waitForWorkload(stage, kubectl);
     await succeeded(operator.operate(['backup']).ended);
   });
-  const before = await uidsIn(kubectl);
+  const before = await readUids(kubectl);
   const keys = await persistentKeys(lab, 'm1', etcd);
   const backup = await newestBackup(operator);
 
@@ -53,24 +53,24 @@ async function play(stage: Stage, cluster: Cluster, etcd: EtcdTopology): Promise
     await secretsFile(lab);
     for (const { addresses } of nodes) await forgetKey(stage, operator, addresses[0] ?? '');
   });
-  // another first master, so that nodes get other ranges of pod addresses than they had
+  // a different first master, so that the nodes get different pod CIDRs
   const [m1, ...others] = nodes;
   assert.ok(m1);
-  await operator.writeSpec(labSpec(inOrder([...others, m1]), { etcd, kubernetes: version }));
-  const anew = await step('apply: the cluster is created anew', () => succeeded(operator.run('apply')));
+  await operator.writeSpec(labSpec(mastersFirst([...others, m1]), { etcd, kubernetes: version }));
+  const redeployed = await step('apply deploys a new cluster', () => succeeded(operator.run('apply')));
   const ended = await step('barque restore', () => succeeded(operator.operate(['restore', backup, '--confirm', 'lab']).ended));
-  say(`        ${etcd} etcd: deployed in ${anew.seconds.toFixed(0)} s, restored in ${ended.seconds.toFixed(0)} s`);
+  say(`        ${etcd} etcd: deployed in ${redeployed.seconds.toFixed(0)} s, restored in ${ended.seconds.toFixed(0)} s`);
   await step(`all ${keys.length} keys and the objects’ uids are back, and the workload serves`, async () => {
     assert.deepEqual(await persistentKeys(lab, 'm1', etcd), keys);
-    assert.deepEqual(await uidsIn(kubectl), before);
-    await serving(stage, kubectl);
+    assert.deepEqual(await readUids(kubectl), before);
+    await waitForWorkload(stage, kubectl);
   });
   await proveFromOutside(stage, cluster);
   await applyAgain(stage, operator);
 }
 
 /** Masters first, as a spec has them. */
-const inOrder = (nodes: readonly LabNode[]): LabNode[] => [
+const mastersFirst = (nodes: readonly LabNode[]): LabNode[] => [
   ...nodes.filter(({ role }) => role === 'master'),
   ...nodes.filter(({ role }) => role !== 'master'),
 ];
@@ -80,7 +80,7 @@ const forgetKey = ({ lab, signal }: Stage, { workspace }: Operator, address: str
 
 const replicas = 4;
 
-/** Web servers whose readiness is asked over the pod network. */
+/** Web servers whose readiness probes use the pod network. */
 const web = (image: string) => ({
   apiVersion: 'apps/v1',
   kind: 'Deployment',
@@ -106,7 +106,7 @@ const web = (image: string) => ({
   },
 });
 
-const serving = ({ signal }: Stage, kubectl: Kubectl) =>
+const waitForWorkload = ({ signal }: Stage, kubectl: Kubectl) =>
   until(
     `${replicas} Ready pods`,
     180,
@@ -114,8 +114,8 @@ const serving = ({ signal }: Stage, kubectl: Kubectl) =>
     signal,
   );
 
-/** What no controller makes anew: its uid tells whether it is the same. */
-async function uidsIn(kubectl: Kubectl): Promise<string[]> {
+/** Reads the UIDs of objects that no controller recreates, so that equal UIDs identify the same objects. */
+async function readUids(kubectl: Kubectl): Promise<string[]> {
   const kinds = ['namespaces', 'deployments.apps', 'serviceaccounts', 'nodes', 'configmaps'];
   const found = await Promise.all(kinds.map(async (kind) => [kind, await getObjects(kubectl, kind, '-A')] as const));
   return found.flatMap(([kind, all]) => all.map(({ metadata: { name, uid } }) => `${kind} ${name} ${uid}`)).sort();

@@ -84,7 +84,7 @@ const listed: Areas<SharingScenario> = {
   'a year of operation': [lives],
 };
 
-/** What rounds choose from: the parts of a scenario take its place, as variants. */
+/** The scenarios that a round chooses from. A scenario with parts is replaced by them, as variants. */
 export const areas: Areas<SharingScenario> = Object.fromEntries(
   Object.entries(listed).map(([area, behaviours]) => [
     area,
@@ -95,7 +95,7 @@ export const areas: Areas<SharingScenario> = Object.fromEntries(
 /** Every scenario that comes up in rounds, `smoke` first. */
 export const rotating: readonly SharingScenario[] = Object.values(areas).flat(2);
 
-/** In no round: those with virtual machines, conformance, and the frozen classic procedure. */
+/** Scenarios that run only for a release: virtual machines, conformance and the frozen classic procedure. */
 export const forRelease: readonly SharingScenario[] = [
   readme,
   selinux,
@@ -106,15 +106,15 @@ export const forRelease: readonly SharingScenario[] = [
   classic,
 ];
 
-/** Everything that has a name. */
+/** All scenarios and their parts. */
 export const scenarios: readonly SharingScenario[] = [...Object.values(listed).flat(2), ...forRelease].flatMap((one) => [
   one,
   ...(one.parts ?? []),
 ]);
 
 /**
- * The scenarios of these names. Without an exact match a name stands for the whole scenarios that begin with it: `matrix` for
- * `matrix-nginx` and the others.
+ * Finds scenarios by name. Without an exact match, a name is a prefix: `matrix` selects `matrix-nginx` and the other `matrix-*`,
+ * without their parts.
  * @throws TypeError for a name that matches none
  */
 export function scenariosNamed(names: readonly string[]): SharingScenario[] {

@@ -44,7 +44,7 @@ const page = (name: string, image: string, says: string) => [
   },
 ];
 
-/** A manifest and a Helm chart from the bundle serve after the deployment, and follow the spec. */
+/** Deploys a manifest and a Helm chart from the bundle, and changes a chart value in the spec. */
 export const applications: Scenario = {
   name: 'applications',
   shows: 'a manifest and a Helm chart with values come from the bundle: their pages open, and a changed value arrives',
@@ -65,7 +65,7 @@ export const applications: Scenario = {
       return [...parts, ...added];
     });
     const operator = cluster.operator.with({ bundle });
-    const write = (says: string) =>
+    const writeSpec = (says: string) =>
       operator.writeSpec({
         ...labSpec(cluster.nodes),
         applications: [
@@ -74,27 +74,27 @@ export const applications: Scenario = {
         ],
       });
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
-    const opens = async (service: string): Promise<string> => {
+    const fetchPage = async (service: string): Promise<string> => {
       const address = await kubectl(['get', 'service', service, '-o', 'jsonpath={.spec.clusterIP}']);
       return (
         await onNode(lab, 'w1', `exec 3<>/dev/tcp/${address}/80; printf 'GET / HTTP/1.0\\r\\n\\r\\n' >&3; tail -n 1 <&3`)
       ).trim();
     };
 
-    await write('from a chart');
+    await writeSpec('from a chart');
     await step('apply with a manifest and a chart', () => succeeded(operator.run('apply')));
-    await step('both pages open', async () => {
-      assert.deepEqual([await opens('by-manifest'), await opens('by-chart')], ['from a manifest', 'from a chart']);
+    await step('both pages are served', async () => {
+      assert.deepEqual([await fetchPage('by-manifest'), await fetchPage('by-chart')], ['from a manifest', 'from a chart']);
     });
     await applyAgain(stage, operator);
-    await write('something else');
-    await step('a changed value arrives, and nothing else changes', async () => {
+    await writeSpec('something else');
+    await step('a changed chart value takes effect, and nothing else changes', async () => {
       const changed = changedSteps(await succeeded(operator.run('apply')));
       assert.deepEqual(
         changed.filter((one) => !/^(applications|hand-over)\//.test(one)),
         [],
       );
-      assert.equal(await opens('by-chart'), 'something else');
+      assert.equal(await fetchPage('by-chart'), 'something else');
     });
   },
 };

@@ -13,8 +13,8 @@ import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
 
 const DAY = 86_400_000;
-/** The old certificates expire so long after they were put in place, in ms. */
-const lastMs = 240_000;
+/** How long the backdated certificates remain valid. */
+const expiresInMs = 240_000;
 
 /** Masters whose certificates are about to expire renew them without the operator. */
 export const autoRenewal: Scenario = {
@@ -22,7 +22,7 @@ export const autoRenewal: Scenario = {
   shows:
     'timers on the masters renew certificates that are about to expire, one master at a time; a failed renewal is reported as a Node condition',
   minutes: 25,
-  run: (stage) => play(stage, 'external'),
+  run: (stage) => testAutoRenewal(stage, 'external'),
 };
 
 /** The same with stacked etcd. */
@@ -30,66 +30,69 @@ export const autoRenewalStacked: Scenario = {
   name: 'auto-renewal-stacked',
   shows: 'the same with stacked etcd',
   minutes: 25,
-  run: (stage) => play(stage, 'stacked'),
+  run: (stage) => testAutoRenewal(stage, 'stacked'),
 };
 
-async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
+async function testAutoRenewal(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
   const { lab, step, check, signal } = stage;
   const cluster = await prepare(stage, { etcd });
   const { operator, nodes, version } = cluster;
   const masters = nodes.filter(({ role }) => role === 'master').map(({ name }) => name);
   const onMasters = (command: string) => Promise.all(masters.map((name) => onNode(lab, name, command, { signal })));
   await operator.writeSpec({ ...labSpec(nodes, { etcd }), certificates: { autoRenew: true } });
-  await step(`apply: ${etcd} etcd, the masters renew by themselves`, () => succeeded(operator.run('apply')));
+  await step(`apply: ${etcd} etcd, with automatic renewal`, () => succeeded(operator.run('apply')));
   const kubectl = await kubectlOutside(stage, operator, version);
-  const sums = () => onMasters('find /etc/kubernetes /etc/etcd -type f -exec sha256sum {} + | sort');
+  const readChecksums = () => onMasters('find /etc/kubernetes /etc/etcd -type f -exec sha256sum {} + | sort');
 
-  await step('nothing is due: nothing is changed', async () => {
-    const before = await sums();
+  await step('the service changes nothing while no certificate is due', async () => {
+    const before = await readChecksums();
     await onMasters(`systemctl start ${files.service}`);
-    assert.deepEqual(await sums(), before);
-    assert.deepEqual(await conditions(kubectl, 'status'), ['False', 'False', 'False']);
+    assert.deepEqual(await readChecksums(), before);
+    assert.deepEqual(await readConditions(kubectl, 'status'), ['False', 'False', 'False']);
   });
 
-  const end = Date.now() + lastMs;
-  await step('the clock is shifted: the masters’ certificates are a year old, and expire in a few minutes', () =>
-    backdateLeaves(lab, masters, operator.workspace, { notBefore: new Date(end - 365 * DAY), notAfter: new Date(end) }),
+  const expiresAt = Date.now() + expiresInMs;
+  await step('backdate the masters’ certificates, so that they expire in a few minutes', () =>
+    backdateLeaves(lab, masters, operator.workspace, {
+      notBefore: new Date(expiresAt - 365 * DAY),
+      notAfter: new Date(expiresAt),
+    }),
   );
-  await step('a master that cannot renew changes nothing, and its Node says why', async () => {
-    const before = await sums();
+  await step('a master that cannot renew changes nothing, and its Node condition gives the reason', async () => {
+    const before = await readChecksums();
     const key = '/etc/kubernetes/pki/front-proxy-ca.key';
     const start = `systemctl start ${files.service} 2>/dev/null || echo failed`;
     assert.equal(await onNode(lab, 'm1', `cp -p ${key} /root/key; echo >${key}; ${start}; mv /root/key ${key}`), 'failed\n');
-    assert.deepEqual(await sums(), before);
-    assert.deepEqual(await conditions(kubectl, 'status'), ['True', 'False', 'False']);
-    assert.match((await conditions(kubectl, 'message'))[0] ?? '', /front-proxy-client\.crt/);
+    assert.deepEqual(await readChecksums(), before);
+    assert.deepEqual(await readConditions(kubectl, 'status'), ['True', 'False', 'False']);
+    assert.match((await readConditions(kubectl, 'message'))[0] ?? '', /front-proxy-client\.crt/);
   });
 
   await whileWriting(stage, cluster, 'the timers of all masters fire at once', async () => {
     const from = performance.now();
     const dropIn = `/run/systemd/system/${files.timer}.d`;
-    const soon = `mkdir -p ${dropIn}; printf '[Timer]\\nOnActiveSec=1\\nAccuracySec=1\\n' >${dropIn}/lab.conf`;
-    await onMasters(`${soon}; systemctl daemon-reload; systemctl restart ${files.timer}`);
+    const fireSoon = `mkdir -p ${dropIn}; printf '[Timer]\\nOnActiveSec=1\\nAccuracySec=1\\n' >${dropIn}/lab.conf`;
+    await onMasters(`${fireSoon}; systemctl daemon-reload; systemctl restart ${files.timer}`);
     const areDone = async () => {
       const logs = await onMasters(`journalctl -u ${files.service} -o cat`);
       return logs.every((log) => log.includes('the certificates are renewed')) || undefined;
     };
-    await until('all masters have renewed', lastMs / 1000, areDone, signal, 3000);
+    await until('all masters have renewed', expiresInMs / 1000, areDone, signal, 3000);
     return { seconds: (performance.now() - from) / 1000, events: [] };
   });
   await check('no Node condition reports a failure', async () => {
-    const areWell = async () => (await conditions(kubectl, 'status')).join() === 'False,False,False' || undefined;
-    await until('all conditions are False', 20, areWell, signal);
+    const haveNoFailure = async () => (await readConditions(kubectl, 'status')).join() === 'False,False,False' || undefined;
+    await until('all conditions are False', 20, haveNoFailure, signal);
   });
   await check('barque certs list: every certificate of the masters is valid for a year, and none deviates', () =>
-    allRenewed(stage, cluster),
+    assertAllRenewed(stage, cluster),
   );
 
-  await step('the old certificates have expired', () => sleep(Math.max(0, end + 2000 - Date.now()), undefined, { signal }));
-  await step('a member of etcd that starts again is accepted by the others, which were not restarted', async () => {
+  await step('the old certificates have expired', () => sleep(Math.max(0, expiresAt + 2000 - Date.now()), undefined, { signal }));
+  await step('a restarted etcd member is accepted by the other members, which were not restarted', async () => {
     await onNode(lab, 'm3', 'pkill -x etcd; while pgrep -x etcd >/dev/null && [ $((n += 1)) -lt 20 ]; do sleep 0.1; done');
-    const isWhole = async () => (await etcdSays(lab, 'm3', etcd)).members.every(({ healthy }) => healthy) || undefined;
-    await until('all members are healthy', 90, isWhole, signal);
+    const areMembersHealthy = async () => (await etcdSays(lab, 'm3', etcd)).members.every(({ healthy }) => healthy) || undefined;
+    await until('all members are healthy', 90, areMembersHealthy, signal);
   });
   await step('barque verify', () => succeeded(operator.startInWorkspace('verify').ended));
   await proveFromOutside(stage, cluster);
@@ -97,18 +100,18 @@ async function play(stage: Stage, etcd: 'external' | 'stacked'): Promise<void> {
 }
 
 /** A field of the masters' conditions, in the order of their names. */
-async function conditions(kubectl: Kubectl, field: 'status' | 'message'): Promise<string[]> {
+async function readConditions(kubectl: Kubectl, field: 'status' | 'message'): Promise<string[]> {
   const path = `jsonpath={range .items[*]}{.status.conditions[?(@.type=="${files.condition}")].${field}}{"\\n"}{end}`;
   return (await kubectl(['get', 'nodes', '-l', 'node-role.kubernetes.io/control-plane', '-o', path])).trimEnd().split('\n');
 }
 
-async function allRenewed(stage: Stage, cluster: Cluster): Promise<void> {
+async function assertAllRenewed(stage: Stage, cluster: Cluster): Promise<void> {
   const found = [...(await certificatesOf(stage, cluster))];
-  const wrong = found.filter(
+  const invalid = found.filter(
     ([, { certificate, match }]) =>
       match === 'other' || certificate?.length !== 'as-specified' || Date.parse(certificate.notAfter) < Date.now() + 364 * DAY,
   );
-  assert.deepEqual(wrong, []);
+  assert.deepEqual(invalid, []);
   stage.say(
     `        ${found.filter(([, { match }]) => match === 'rotated').length} of ${found.length} certificates were renewed`,
   );

@@ -12,7 +12,7 @@ import { argvInLab, type Lab, trustedKeysOf } from '../lab.ts';
 export const program = join(import.meta.dirname, '../../../dist/barque.mjs');
 
 const plannedStep = z.object({ id: z.string(), host: z.string() });
-/** A finding, of which an earlier build may tell more or less. */
+/** A finding. Earlier releases print different fields, so only `problem` is read. */
 const warning = z.object({ problem });
 const report = z.discriminatedUnion('type', [
   z.object({ type: z.literal('note'), line: z.string() }),
@@ -31,14 +31,14 @@ export interface Ended {
   readonly warnings: readonly z.infer<typeof warning>[];
   /** The steps of `barque plan`. */
   readonly plan: readonly z.infer<typeof plannedStep>[];
-  /** What it says to people besides. */
+  /** Its other messages for the user. */
   readonly notes: readonly string[];
   readonly stderr: string;
 }
 
 /** A barque process in the lab's network. */
 export interface Barque {
-  /** By default like `kill -9`. */
+  /** Sends a signal, by default SIGKILL. */
   readonly kill: (signal?: NodeJS.Signals) => void;
   /** @throws if it printed anything but known lines, or could not be started */
   readonly ended: Promise<Ended>;
@@ -50,7 +50,7 @@ export interface BarqueOptions {
   readonly onText?: (text: string) => void;
   /** A module that Node loads first. */
   readonly preload?: string;
-  /** It measures something, and must not wait for a processor. */
+  /** Runs it at a high CPU priority, for measurements. */
   readonly isUrgent?: true;
   /** Another build of barque. */
   readonly program?: string;
@@ -93,7 +93,7 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
   if (latest.push(invocation) > 3) latest.shift();
   for (const stream of [child.stdout, child.stderr])
     stream.setEncoding('utf8').on('data', (text: string) => (invocation.output = (invocation.output + text).slice(-16_000)));
-  const { told, strange, read } = jsonOutput(onEvent);
+  const { collected, unknownLines, read } = jsonOutput(onEvent);
   let stderr = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     stderr += text;
@@ -109,44 +109,45 @@ export function startBarque(lab: Lab, args: readonly string[], options: BarqueOp
       const seconds = (performance.now() - from) / 1000;
       void drained.then(() => {
         // SIGKILL may leave an incomplete last line
-        if (strange.length > 0 && killed !== 'SIGKILL') reject(new Error(`not JSON events:\n${strange.join('\n')}\n${stderr}`));
-        else resolve({ status, seconds, ...told, stderr });
+        if (unknownLines.length > 0 && killed !== 'SIGKILL')
+          reject(new Error(`not JSON events:\n${unknownLines.join('\n')}\n${stderr}`));
+        else resolve({ status, seconds, ...collected, stderr });
       });
     });
   });
   // the error is reported to whoever waits for the result later
   ended.catch(() => undefined);
-  return { ended, kill: (how = 'SIGKILL') => void child.kill(how) };
+  return { ended, kill: (killSignal = 'SIGKILL') => void child.kill(killSignal) };
 }
 
-/** Collects the lines of `--json`. Those of an unknown form are `strange`. */
+/** Collects the lines of `--json` output. Lines that match no schema go into `unknownLines`. */
 export function jsonOutput(onEvent: BarqueOptions['onEvent']) {
-  const told = {
+  const collected = {
     events: new Array<RunEvent>(),
     problems: new Array<Problem>(),
     warnings: new Array<z.infer<typeof warning>>(),
     plan: new Array<z.infer<typeof plannedStep>>(),
     notes: new Array<string>(),
   };
-  const strange: string[] = [];
+  const unknownLines: string[] = [];
   const read = (line: string): void => {
-    const event = runEvent.safeParse(parsed(line));
+    const event = runEvent.safeParse(tryParseJson(line));
     if (event.success) {
-      told.events.push(event.data);
+      collected.events.push(event.data);
       onEvent?.(event.data);
       return;
     }
-    const { data } = report.safeParse(parsed(line));
-    if (data === undefined) strange.push(line.slice(0, 300));
-    else if (data.type === 'problems') told.problems.push(...data.problems);
-    else if (data.type === 'warnings') told.warnings.push(...data.findings);
-    else if (data.type === 'plan') told.plan.push(...data.steps);
-    else told.notes.push(data.line);
+    const { data } = report.safeParse(tryParseJson(line));
+    if (data === undefined) unknownLines.push(line.slice(0, 300));
+    else if (data.type === 'problems') collected.problems.push(...data.problems);
+    else if (data.type === 'warnings') collected.warnings.push(...data.findings);
+    else if (data.type === 'plan') collected.plan.push(...data.steps);
+    else collected.notes.push(data.line);
   };
-  return { told, strange, read };
+  return { collected, unknownLines, read };
 }
 
-function parsed(line: string): unknown {
+function tryParseJson(line: string): unknown {
   try {
     return JSON.parse(line);
   } catch {

@@ -14,22 +14,22 @@ import type { Scenario, Stage } from './stage.ts';
 
 const code = '424242';
 
-/** A way to the nodes, and what the person types. */
-interface Way extends Pick<NamingOptions, 'terminal'> {
+/** How to log in through the bastion, and the one-time code that the user types. */
+interface LoginOptions extends Pick<NamingOptions, 'terminal'> {
   readonly become?: 'sudo' | 'su';
   readonly typed?: string;
 }
 
-const smooth = { succeeded: true, asked: 1, audit: { logins: 4, failures: 0, locked: false } };
+const successfulLogin = { succeeded: true, asked: 1, audit: { logins: 4, failures: 0, locked: false } };
 
-/** JumpServer and its like: no forwarding, no files, one host key, and the login name says which host is meant. */
+/** Tests a bastion like JumpServer: no forwarding, no file transfer, one host key, and the login name selects the target host. */
 export const bastion: Scenario = {
   name: 'bastion',
   shows: 'a cluster is deployed through a bastion that takes the host from the login name, where there is no other way',
   minutes: 20,
   run: async (stage) => {
     const cluster = await prepare(stage, { bare: true });
-    await stage.step('apply through the bastion', () => through(stage, cluster, 'apply', {}, smooth));
+    await stage.step('apply through the bastion', () => runThroughBastion(stage, cluster, 'apply', {}, successfulLogin));
     await proveFromOutside(stage, cluster);
   },
 };
@@ -42,8 +42,8 @@ export const bastionLogins: Scenario = {
   minutes: 15,
   run: async (stage) => {
     const cluster = await prepare(stage, { bare: true });
-    const plan = (what: string, way: Way, expected = smooth) =>
-      stage.check(what, () => through(stage, cluster, 'plan', way, expected));
+    const plan = (what: string, login: LoginOptions, expected = successfulLogin) =>
+      stage.check(what, () => runThroughBastion(stage, cluster, 'plan', login, expected));
     await plan('sudo', {});
     for (const terminal of ['given', 'ignored', 'refused'] as const)
       await plan(`su, terminal ${terminal}`, { become: 'su', terminal });
@@ -56,8 +56,14 @@ export const bastionLogins: Scenario = {
 };
 
 /** Starts the bastion on the operator's end of the lab's network, and runs a command of barque through it. */
-async function through(stage: Stage, { nodes, operator }: Cluster, command: 'plan' | 'apply', way: Way, expected: typeof smooth) {
-  const { terminal = 'ignored', become = 'sudo', typed = code } = way;
+async function runThroughBastion(
+  stage: Stage,
+  { nodes, operator }: Cluster,
+  command: 'plan' | 'apply',
+  login: LoginOptions,
+  expected: typeof successfulLogin,
+) {
+  const { terminal = 'ignored', become = 'sudo', typed: typedCode = code } = login;
   const server = start(stage, [
     process.execPath,
     '--import',
@@ -74,28 +80,30 @@ async function through(stage: Stage, { nodes, operator }: Cluster, command: 'pla
     const secrets = join(await stage.directory(), 'secrets.json');
     await writeFile(secrets, JSON.stringify({ ssh: password, root: password, bastion: account.password }), { mode: 0o600 });
     const files = ['-f', operator.specFile, '-b', operator.bundle, '-w', operator.workspace, '--secrets', secrets];
-    const { said, ...ended } = await onTerminal(stage, [command, ...files, '--yes'], typed);
+    const { output, ...ended } = await runOnTerminal(stage, [command, ...files, '--yes'], typedCode);
     server.stdin.end();
     const audit: unknown = JSON.parse(await text(server.stdout));
     const found = { ...ended, audit };
-    stage.say(`        ${become}, terminal ${terminal}, ${typed === code ? 'right' : 'wrong'} code: ${JSON.stringify(found)}`);
-    assert.deepEqual(found, expected, said.slice(-3000));
+    stage.say(
+      `        ${become}, terminal ${terminal}, ${typedCode === code ? 'right' : 'wrong'} code: ${JSON.stringify(found)}`,
+    );
+    assert.deepEqual(found, expected, output.slice(-3000));
   } finally {
     server.kill();
   }
 }
 
-/** Runs barque on a terminal, without which it asks for no code, and types one whenever it does. */
-async function onTerminal(stage: Stage, args: readonly string[], typed: string) {
+/** Runs barque on a terminal, which it needs to prompt for one-time codes, and answers each prompt. */
+async function runOnTerminal(stage: Stage, args: readonly string[], typedCode: string) {
   const child = start(stage, ['script', '-qefc', commandLine([process.execPath, program, ...args]), '/dev/null']);
-  let [said, asked] = ['', 0];
-  child.stdout.setEncoding('utf8').on('data', (more: string) => {
-    said += more;
-    const hosts = new Set(said.match(/[mw]\d asks: /g));
-    for (; asked < hosts.size; asked++) child.stdin.write(`${typed}\r`);
+  let [output, prompts] = ['', 0];
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
+    output += chunk;
+    const hosts = new Set(output.match(/[mw]\d asks: /g));
+    for (; prompts < hosts.size; prompts++) child.stdin.write(`${typedCode}\r`);
   });
   await once(child, 'close');
-  return { succeeded: child.exitCode === 0, asked, said };
+  return { succeeded: child.exitCode === 0, asked: prompts, output };
 }
 
 function start({ lab, signal }: Stage, command: readonly string[]) {

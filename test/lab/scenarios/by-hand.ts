@@ -7,11 +7,8 @@ import { send } from './send.ts';
 import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 
-/**
- * containerd and the kubelet in their usual places, installed from the files in the working directory, without any of Barque's
- * files.
- */
-const prepared = `set -e
+/** Installs containerd and the kubelet at their standard paths from the files in the working directory, without Barque. */
+const installScript = `set -e
 mkdir -p /opt/cni/bin /etc/containerd
 install -m 755 containerd containerd-shim-runc-v2 ctr runc /usr/local/bin/
 install -m 755 kubeadm kubelet kubectl /usr/bin/
@@ -58,20 +55,26 @@ ctr -n k8s.io images import images.tar >/dev/null`;
 const podsOn = ({ name }: LabNode): string[] => ['get', 'pods', '-A', '--field-selector', `spec.nodeName=${name}`];
 
 /** Joins a machine with the command from `barque join-command`. It is prepared by hand and has its own containerd. */
-export async function joinByHand(stage: Stage, cluster: Cluster, node: LabNode, line: string, kubectl: Kubectl): Promise<void> {
+export async function joinByHand(
+  stage: Stage,
+  cluster: Cluster,
+  node: LabNode,
+  joinCommand: string,
+  kubectl: Kubectl,
+): Promise<void> {
   const { lab, signal } = stage;
   const offlineFiles = await pack(stage, cluster.version, cluster.operator.bundle, labSpec(cluster.nodes));
   const on = (script: string) => inLab(lab, [...sshArgv(lab, node), script], { signal });
   await send(stage, offlineFiles, node, '/root/in');
-  await on(`cd /root/in && ${prepared}`);
+  await on(`cd /root/in && ${installScript}`);
   // the lab uses cgroups v1 (see the lab's README)
-  const said = await on(`${line} --ignore-preflight-errors=SystemVerification 2>&1`);
-  assert.match(said, /This node has joined the cluster/);
+  const output = await on(`${joinCommand} --ignore-preflight-errors=SystemVerification 2>&1`);
+  assert.match(output, /This node has joined the cluster/);
   const ready = async () =>
     (await kubectl(['wait', 'node', node.name, '--for', 'condition=Ready', '--timeout', '5s'])) || undefined;
   await until(`${node.name} is Ready`, 120, ready, signal);
   const running = async () => /kube-flannel.*Running/.test(await kubectl(podsOn(node))) || undefined;
-  await until(`${node.name} runs a pod of the network`, 120, running, signal);
+  await until(`${node.name} runs its Flannel pod`, 120, running, signal);
 }
 
 export async function removeByHand({ lab, signal }: Stage, node: LabNode, kubectl: Kubectl): Promise<void> {

@@ -19,7 +19,10 @@ const state = z.looseObject({
   away: z.array(z.object({ host: z.string(), how: z.string() })).optional(),
 });
 
-/** Tests every state of a cluster on real nodes, and what an apply does in it. `apply-guards` covers the state "locked out". */
+/**
+ * Tests every cluster state on real nodes, and what an apply does in it. `apply-guards` covers the state "locked out". In `status
+ * --json`, `standing` means running, `silent` unresponsive, `founded` bootstrapped, and `away` lists unreachable hosts.
+ */
 export const clusterStates: Scenario = {
   name: 'cluster-states',
   shows:
@@ -30,20 +33,23 @@ export const clusterStates: Scenario = {
     const cluster = await prepare(stage, { workers: 2, choose: (all) => all.filter(({ name }) => name !== 'w2') });
     const { operator, nodes } = cluster;
     const spec = labSpec(nodes, { kubernetes: cluster.version });
-    for (let left = killPoints; left.length > 0;) {
-      const point = await step('an apply is killed', () => killedBy(cluster, 'apply', left));
+    for (let remaining = killPoints; remaining.length > 0;) {
+      const point = await step('an apply is killed', () => killedBy(cluster, 'apply', remaining));
       const { when, founded } = point;
-      left = left.filter((one) => one !== point);
-      await step(`${when}: ${founded ? 'begun and founded' : 'not founded'}`, async () => {
-        const now = await stateOf(stage, operator);
-        // hosts that were only prepared have nothing of a cluster yet
-        assert.ok(
-          founded ? now.kind === 'begun' && now.founded : ['absent', 'begun'].includes(now.kind) && !now.founded,
-          now.kind,
-        );
-      });
+      remaining = remaining.filter((one) => one !== point);
+      await step(
+        `${when}: status reports the cluster as ${founded ? 'incomplete and bootstrapped' : 'not bootstrapped'}`,
+        async () => {
+          const now = await readState(stage, operator);
+          // hosts that were only prepared have nothing of a cluster yet
+          assert.ok(
+            founded ? now.kind === 'begun' && now.founded : ['absent', 'begun'].includes(now.kind) && !now.founded,
+            now.kind,
+          );
+        },
+      );
       const network = { podSubnet: '10.200.0.0/16' };
-      await step(`another pod network is ${founded ? 'refused' : 'accepted'}`, async () => {
+      await step(`a different pod subnet is ${founded ? 'refused' : 'accepted'}`, async () => {
         await operator.writeSpec({ ...spec, network });
         const planned = await operator.run('plan');
         assert.equal(planned.status, founded ? 2 : 0, lastWords(planned));
@@ -51,48 +57,48 @@ export const clusterStates: Scenario = {
       });
     }
     await step('the next apply succeeds', () => succeeded(operator.run('apply')));
-    await step('the cluster is complete', async () => assert.deepEqual(await stateOf(stage, operator), { kind: 'standing' }));
+    await step('the cluster is complete', async () => assert.deepEqual(await readState(stage, operator), { kind: 'standing' }));
 
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
-    const baseline = await step('a sentinel', () => putSentinel(stage, cluster, kubectl));
+    const baseline = await step('create a sentinel object', () => putSentinel(stage, cluster, kubectl));
     const checkUnchanged = async (masters: readonly string[], restarts = false) => {
       const before = new Map([...baseline].filter(([name]) => masters.includes(name)));
       assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), restarts ? everyProcess : []), []);
     };
     const all = [...baseline.keys()];
-    const isStanding = () =>
-      until('standing', 240, async () => (await kindOf(stage, operator)) === 'standing' || undefined, stage.signal);
+    const waitUntilRunning = () =>
+      until('standing', 240, async () => (await readStateKind(stage, operator)) === 'standing' || undefined, stage.signal);
 
-    await degraded(stage, cluster, checkUnchanged);
-    await step('m3 is back: the cluster is complete again without help', async () => {
+    await checkDegraded(stage, cluster, checkUnchanged);
+    await step('m3 is powered on: the cluster recovers by itself', async () => {
       await on(lab, 'm3', { wait: false, signal: stage.signal });
-      await isStanding();
+      await waitUntilRunning();
       await checkUnchanged(all, true);
     });
-    await step('an apply updates m3, and changes nothing else; the next one nothing', async () => {
+    await step('an apply updates only m3, and the next apply changes nothing', async () => {
       const ended = await succeeded(operator.run('apply'));
       // masters keep the spec, and the pod network is tested again, since there is one more node
       assert.deepEqual(changedSteps(ended), ['prepare/m3', 'hand-over/m3', 'pod-network/m1']);
       assert.deepEqual(changedSteps(await succeeded(operator.run('apply'))), []);
     });
-    await step('two masters without power: no quorum, and an apply is refused', async () => {
+    await step('two masters are off: quorum is lost, and an apply is refused', async () => {
       await Promise.all(['m2', 'm3'].map((name) => off(lab, name)));
-      const silent = async () => (await kindOf(stage, operator)) === 'silent' || undefined;
-      await until('silent', 60, silent, stage.signal);
-      await refused(operator, 'cluster.silent');
+      const isUnresponsive = async () => (await readStateKind(stage, operator)) === 'silent' || undefined;
+      await until('silent', 60, isUnresponsive, stage.signal);
+      await assertApplyRefused(operator, 'cluster.silent');
       await Promise.all(['m2', 'm3'].map((name) => on(lab, name, { wait: false, signal: stage.signal })));
-      await isStanding();
+      await waitUntilRunning();
       await checkUnchanged(all, true);
     });
-    const everybody = [...nodes, ...(await labNodes(stage, 'w2'))];
+    const allNodes = [...nodes, ...(await labNodes(stage, 'w2'))];
     // pods return after their nodes
     await step('barque verify', () => succeeded(operator.startInWorkspace('verify').ended));
-    await proveFromOutside(stage, { ...cluster, nodes: everybody });
-    await step('m3 has an etcd of its own: split, and an apply is refused', async () => {
+    await proveFromOutside(stage, { ...cluster, nodes: allNodes });
+    await step('m3 runs a separate etcd cluster: status reports a split, and an apply is refused', async () => {
       await startSeparateEtcd(stage, 'm3', nodes.find(({ name }) => name === 'm3')?.addresses[0] ?? '');
-      const split = async () => (await kindOf(stage, operator)) === 'split' || undefined;
-      await until('split', 60, split, stage.signal);
-      await refused(operator, 'cluster.split');
+      const isSplit = async () => (await readStateKind(stage, operator)) === 'split' || undefined;
+      await until('split', 60, isSplit, stage.signal);
+      await assertApplyRefused(operator, 'cluster.split');
       say('        nothing was done to it');
       await checkUnchanged(['m1', 'm2'], true);
     });
@@ -100,15 +106,15 @@ export const clusterStates: Scenario = {
 };
 
 /** While a master has no power, a worker can join, and nothing is restarted on other nodes. */
-async function degraded(
+async function checkDegraded(
   stage: Stage,
   { operator, nodes, version }: Cluster,
   checkUnchanged: (masters: readonly string[]) => Promise<void>,
 ): Promise<void> {
   const { lab, step, say } = stage;
-  await step('m3 without power: degraded, status names m3 as unreachable, and an apply is refused', async () => {
+  await step('m3 is off: status reports it as unreachable and the cluster as degraded, and an apply is refused', async () => {
     await off(lab, 'm3');
-    assert.deepEqual(await stateOf(stage, operator), { kind: 'degraded', away: [{ host: 'm3', how: 'unreached' }] });
+    assert.deepEqual(await readState(stage, operator), { kind: 'degraded', away: [{ host: 'm3', how: 'unreached' }] });
     const ended = await operator.run('apply');
     assert.deepEqual([ended.status, ended.problems.map(({ host }) => host)], [2, ['m3']], lastWords(ended));
   });
@@ -121,7 +127,7 @@ async function degraded(
   });
 }
 
-async function refused(operator: Operator, code: string): Promise<void> {
+async function assertApplyRefused(operator: Operator, code: string): Promise<void> {
   const ended = await operator.run('apply');
   assert.equal(ended.status, 2, lastWords(ended));
   assert.ok(
@@ -149,9 +155,9 @@ const labNodes = async ({ lab }: Stage, ...names: readonly string[]): Promise<La
   (await list(lab)).filter(({ name }) => names.includes(name));
 
 /** The status of the cluster from `barque status`, which exits with 1 if anything is wrong. */
-async function stateOf({ lab, signal }: Stage, operator: Operator): Promise<z.infer<typeof state>> {
-  const words = ['status', '-w', operator.workspace, '--secrets', operator.secrets, '--yes', '--json'];
-  const [command, ...argv] = argvInLab(lab, [process.execPath, program, ...words]);
+async function readState({ lab, signal }: Stage, operator: Operator): Promise<z.infer<typeof state>> {
+  const args = ['status', '-w', operator.workspace, '--secrets', operator.secrets, '--yes', '--json'];
+  const [command, ...argv] = argvInLab(lab, [process.execPath, program, ...args]);
   const child = spawn(command, argv, { stdio: ['ignore', 'pipe', 'inherit'], signal });
   let text = '';
   for await (const chunk of child.stdout.setEncoding('utf8')) text += String(chunk);
@@ -160,4 +166,4 @@ async function stateOf({ lab, signal }: Stage, operator: Operator): Promise<z.in
   return z.object({ state }).parse(JSON.parse(line)).state;
 }
 
-const kindOf = async (stage: Stage, operator: Operator): Promise<string> => (await stateOf(stage, operator)).kind;
+const readStateKind = async (stage: Stage, operator: Operator): Promise<string> => (await readState(stage, operator)).kind;

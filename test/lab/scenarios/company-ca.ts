@@ -18,7 +18,7 @@ const api = `https://${virtualAddress(1)}:6443`;
 const bootstrappers = 'system:bootstrappers:kubeadm:default-node-token';
 const dayAndHour = 25 * 3_600_000;
 
-/** A cluster with a company's CA and elliptic curve keys; other programs than Barque check who trusts whom. */
+/** Deploys with a corporate root CA and ECDSA keys, and checks the trust chain with tools other than Barque. */
 export const companyCa: Scenario = {
   name: 'company-ca',
   shows:
@@ -26,14 +26,14 @@ export const companyCa: Scenario = {
   minutes: 30,
   run: async (stage) => {
     const { step, check } = stage;
-    const company = await step("a company's authority, by openssl", async () => newCompany(await stage.directory()));
+    const company = await step('create a corporate root CA with openssl', async () => newCompany(await stage.directory()));
     const prepared = await prepare(stage, {
       workers: 3,
       choose: (all) => all.filter(({ name }) => !['w2', 'w3'].includes(name)),
     });
     const secrets = join(await stage.directory(), 'secrets.json');
-    const given: unknown = JSON.parse(await readFile(await secretsFile(stage.lab), 'utf8'));
-    await writeFile(secrets, JSON.stringify({ ...Object(given), 'company-ca': company.key }), { mode: 0o600 });
+    const labSecrets: unknown = JSON.parse(await readFile(await secretsFile(stage.lab), 'utf8'));
+    await writeFile(secrets, JSON.stringify({ ...Object(labSecrets), 'company-ca': company.key }), { mode: 0o600 });
     const cluster = { ...prepared, operator: prepared.operator.with({ secrets }) };
     const { operator, nodes } = cluster;
     const masters = nodes.filter((node) => node.role === 'master');
@@ -44,31 +44,29 @@ export const companyCa: Scenario = {
     );
     const kubectl = await proveFromOutside(stage, cluster);
 
-    await check('kubeadm finds every certificate in order, each with the authority that signed it', () =>
-      expirations(stage, masters),
-    );
-    await check("every key is elliptic, and the three authorities are the company's", () => keys(stage, masters));
+    await check('kubeadm certs check-expiration finds no missing or invalid certificate', () => checkExpiration(stage, masters));
+    await check('every key is ECDSA, and the corporate root signed all three CAs', () => checkKeyAlgorithms(stage, masters));
     await check("no node has the company's own certificate or key", () => checkRootStaysOffNodes(stage, nodes, company));
-    await check('openssl and curl: the chain, and both anchors', () => anchors(stage, cluster, company));
+    await check('openssl and curl verify the chain with both trust anchors', () => checkTrustAnchors(stage, cluster, company));
     await check('a certificate of the company with O=system:masters is not accepted', () => impostor(stage, masters, company));
-    await check('pods trust the cluster, and nobody else', () => podsAnchor(kubectl));
-    await check('a kubeconfig for alice: it authenticates her, without permissions', () => alice(stage, cluster));
-    await check('join-command: a token that works, is listed, is deleted, and works no more', () =>
-      tokens(stage, cluster, kubectl),
+    await check("pods trust only the cluster's CA", () => checkPodTrustAnchor(kubectl));
+    await check("a user's kubeconfig authenticates her, and grants no permissions", () => checkUserKubeconfig(stage, cluster));
+    await check('the token of join-command works, is listed, and is rejected after its deletion', () =>
+      checkBootstrapTokens(stage, cluster, kubectl),
     );
 
-    const everybody = await list(stage.lab);
-    const byHand = everybody.filter(({ name }) => name === 'w3');
+    const allLabNodes = await list(stage.lab);
+    const byHand = allLabNodes.filter(({ name }) => name === 'w3');
     for (const node of byHand)
-      await step('a worker that somebody prepared without Barque joins by the line that join-command prints', async () => {
+      await step('a manually prepared worker joins with the command that join-command prints', async () => {
         await joinByHand(stage, cluster, node, (await barque(stage, cluster, ['join-command'])).trim(), kubectl);
         await removeByHand(stage, node, kubectl);
       });
     assert.equal(byHand.length, 1);
 
-    await step('25 hours later the old join credential is refused', () => oldCredential(stage, cluster));
-    const all: readonly LabNode[] = everybody.filter((node) => !byHand.includes(node));
-    await step('and a worker joins by a fresh one', async () => {
+    await step('25 hours later the old join credential is refused', () => checkExpiredCredential(stage, cluster));
+    const all: readonly LabNode[] = allLabNodes.filter((node) => !byHand.includes(node));
+    await step('a worker joins with a new credential', async () => {
       // the company's key is no longer available
       const later = operator.with({ secrets: await secretsFile(stage.lab) });
       await later.writeSpec({ ...labSpec(all), certificates });
@@ -82,7 +80,7 @@ export const companyCa: Scenario = {
 };
 
 /** kubeadm's own check: no certificate is missing or has expired. */
-async function expirations({ lab, say }: Stage, masters: readonly LabNode[]): Promise<void> {
+async function checkExpiration({ lab, say }: Stage, masters: readonly LabNode[]): Promise<void> {
   for (const { name } of masters) {
     const text = await onNode(
       lab,
@@ -109,21 +107,21 @@ async function expirations({ lab, say }: Stage, masters: readonly LabNode[]): Pr
   }
 }
 
-async function certificatesOn({ lab }: Stage, node: string, paths: string): Promise<X509Certificate[]> {
+async function readCertificates({ lab }: Stage, node: string, paths: string): Promise<X509Certificate[]> {
   const text = await onNode(lab, node, `cat ${paths}`);
   const found = text.match(/-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/g) ?? [];
   return found.map((pem) => new X509Certificate(pem));
 }
 
-async function keys(stage: Stage, masters: readonly LabNode[]): Promise<void> {
+async function checkKeyAlgorithms(stage: Stage, masters: readonly LabNode[]): Promise<void> {
   for (const { name } of masters) {
-    const found = await certificatesOn(stage, name, `${pki}/*.crt /etc/etcd/pki/*.crt`);
+    const found = await readCertificates(stage, name, `${pki}/*.crt /etc/etcd/pki/*.crt`);
     assert.ok(found.length >= 9, `${found.length} certificates on ${name}`);
     assert.deepEqual(
       found.filter(({ publicKey }) => publicKey.asymmetricKeyDetails?.namedCurve !== 'prime256v1').map((c) => c.subject),
       [],
     );
-    const authorities = await certificatesOn(stage, name, `${pki}/ca.crt ${pki}/front-proxy-ca.crt /etc/etcd/pki/ca.crt`);
+    const authorities = await readCertificates(stage, name, `${pki}/ca.crt ${pki}/front-proxy-ca.crt /etc/etcd/pki/ca.crt`);
     assert.deepEqual(
       authorities.map(({ subject, issuer }) => [subject, issuer.split('\n').at(-1)]),
       ['kubernetes', 'front-proxy-ca', 'etcd-ca'].map((authority) => [`CN=${authority}`, 'CN=Acme Root CA']),
@@ -136,14 +134,14 @@ async function keys(stage: Stage, masters: readonly LabNode[]): Promise<void> {
 
 async function checkRootStaysOffNodes({ lab }: Stage, nodes: readonly LabNode[], { rootPem, key }: Company): Promise<void> {
   // a line of the file, as it is and in base64, as it would appear in a kubeconfig
-  const marksOf = (pem: string) => [pem.split('\n')[5] ?? '', Buffer.from(pem).toString('base64').slice(400, 460)];
-  const patternOf = (marks: readonly string[]) => marks.map((mark) => `-e '${mark}'`).join(' ');
-  const [ofRoot, ofKey] = [marksOf(rootPem), marksOf(key)];
-  assert.ok([...ofRoot, ...ofKey].every((mark) => mark.length > 40));
-  const places = '/etc /opt/barque /run /root /tmp /var/lib/kubelet /var/lib/barque';
-  // the spec that the masters keep has the certificate, which nothing reads there
-  const anywhere = `grep -rlsF --exclude-dir=containerd --exclude=cluster.yaml ${patternOf([...ofRoot, ...ofKey])} ${places}`;
-  const inSpec = `grep -lsF ${patternOf(ofKey)} /var/lib/barque/cluster.yaml`;
+  const extractMarkers = (pem: string) => [pem.split('\n')[5] ?? '', Buffer.from(pem).toString('base64').slice(400, 460)];
+  const grepPatterns = (markers: readonly string[]) => markers.map((marker) => `-e '${marker}'`).join(' ');
+  const [rootMarkers, keyMarkers] = [extractMarkers(rootPem), extractMarkers(key)];
+  assert.ok([...rootMarkers, ...keyMarkers].every((marker) => marker.length > 40));
+  const directories = '/etc /opt/barque /run /root /tmp /var/lib/kubelet /var/lib/barque';
+  // the spec that the masters store contains the certificate, but nothing trusts it there
+  const anywhere = `grep -rlsF --exclude-dir=containerd --exclude=cluster.yaml ${grepPatterns([...rootMarkers, ...keyMarkers])} ${directories}`;
+  const inSpec = `grep -lsF ${grepPatterns(keyMarkers)} /var/lib/barque/cluster.yaml`;
   const search = ({ name }: LabNode) => onNode(lab, name, `${anywhere}; ${inSpec}; true`);
   assert.deepEqual(
     await Promise.all(nodes.map(search)),
@@ -151,7 +149,11 @@ async function checkRootStaysOffNodes({ lab }: Stage, nodes: readonly LabNode[],
   );
 }
 
-async function anchors({ lab, signal, directory, say }: Stage, { nodes, operator }: Cluster, company: Company): Promise<void> {
+async function checkTrustAnchors(
+  { lab, signal, directory, say }: Stage,
+  { nodes, operator }: Cluster,
+  company: Company,
+): Promise<void> {
   const at = await directory();
   const file = async (name: string, text: string) => {
     await writeFile(join(at, name), text);
@@ -159,7 +161,7 @@ async function anchors({ lab, signal, directory, say }: Stage, { nodes, operator
   };
   const [first] = nodes;
   const ca = await file('ca.crt', await onNode(lab, first?.name ?? '', `cat ${pki}/ca.crt`));
-  const twin = await file('twin.crt', await onNode(lab, first?.name ?? '', `cat ${pki}/ca-self-signed.crt`));
+  const selfSignedCa = await file('twin.crt', await onNode(lab, first?.name ?? '', `cat ${pki}/ca-self-signed.crt`));
   const verify = (certificate: string, ...args: string[]) =>
     succeeds('openssl', ['verify', '-no-CAfile', '-no-CApath', '-x509_strict', ...args, certificate]);
   for (const [path, purpose] of [
@@ -170,9 +172,9 @@ async function anchors({ lab, signal, directory, say }: Stage, { nodes, operator
     assert.ok(await verify(leaf, '-purpose', purpose, '-CAfile', company.root, '-untrusted', ca), `${path}: the whole chain`);
     assert.ok(await verify(leaf, '-purpose', purpose, '-CAfile', ca, '-partial_chain'), `${path}: ca.crt, partial`);
     assert.ok(!(await verify(leaf, '-purpose', purpose, '-CAfile', ca)), `${path}: ca.crt is taken for a root`);
-    assert.ok(await verify(leaf, '-purpose', purpose, '-CAfile', twin), `${path}: the self-signed twin`);
+    assert.ok(await verify(leaf, '-purpose', purpose, '-CAfile', selfSignedCa), `${path}: the self-signed twin`);
   }
-  for (const anchor of [ca, twin]) {
+  for (const anchor of [ca, selfSignedCa]) {
     const version = await inLab(lab, ['curl', '--silent', '--fail', '--max-time', '5', '--cacert', anchor, `${api}/version`], {
       signal,
     });
@@ -187,11 +189,11 @@ async function anchors({ lab, signal, directory, say }: Stage, { nodes, operator
     );
   if (await succeeds('python3', ['-c', '']))
     say(
-      `        python3, which takes no intermediate for an anchor before 3.13: ca.crt ${await byPython(ca)}, twin ${await byPython(twin)}`,
+      `        python3, which takes no intermediate for an anchor before 3.13: ca.crt ${await byPython(ca)}, twin ${await byPython(selfSignedCa)}`,
     );
   const conf = await readFile(operator.adminConf, 'utf8');
   const [, data = ''] = /certificate-authority-data: (\S+)/.exec(conf) ?? [];
-  assert.equal(Buffer.from(data, 'base64').toString(), await readFile(twin, 'utf8'), 'admin.conf has another anchor');
+  assert.equal(Buffer.from(data, 'base64').toString(), await readFile(selfSignedCa, 'utf8'), 'admin.conf has another anchor');
 }
 
 async function impostor({ lab, signal, say }: Stage, masters: readonly LabNode[], { impostor: eve }: Company): Promise<void> {
@@ -217,7 +219,7 @@ async function impostor({ lab, signal, say }: Stage, masters: readonly LabNode[]
   }
 }
 
-async function podsAnchor(kubectl: Kubectl): Promise<void> {
+async function checkPodTrustAnchor(kubectl: Kubectl): Promise<void> {
   const text = await kubectl(['get', 'configmap', 'kube-root-ca.crt', '-o', 'jsonpath={.data.ca\\.crt}']);
   const found = text.match(/-----BEGIN CERTIFICATE-----/g) ?? [];
   assert.equal(found.length, 1);
@@ -237,21 +239,21 @@ function barque(
   return inLab(lab, [process.execPath, ...preload, program, ...args, ...access], { signal, env });
 }
 
-async function as(stage: Stage, cluster: Cluster, user: string): Promise<Kubectl> {
+async function kubectlAs(stage: Stage, cluster: Cluster, user: string): Promise<Kubectl> {
   const adminConf = join(cluster.operator.workspace, 'exports', 'users', `${user.replaceAll(':', '_')}.conf`);
   return await kubectlOutside(stage, { ...cluster.operator, adminConf }, cluster.version);
 }
 
-const refused = (work: Promise<string>, why: RegExp) => assert.rejects(work, why);
+const assertRejected = (work: Promise<string>, pattern: RegExp) => assert.rejects(work, pattern);
 
-async function alice(stage: Stage, cluster: Cluster): Promise<void> {
+async function checkUserKubeconfig(stage: Stage, cluster: Cluster): Promise<void> {
   await barque(stage, cluster, ['kubeconfig', '--user', 'alice', '--group', 'developers', '--days', '7']);
-  const kubectl = await as(stage, cluster, 'alice');
+  const kubectl = await kubectlAs(stage, cluster, 'alice');
   assert.match(await kubectl(['auth', 'whoami']), /Username\s+alice\s+Groups\s+\[developers system:authenticated\]/);
-  await refused(kubectl(['get', 'nodes']), /Forbidden|forbidden/);
+  await assertRejected(kubectl(['get', 'nodes']), /Forbidden|forbidden/);
 }
 
-async function tokens(stage: Stage, cluster: Cluster, kubectl: Kubectl): Promise<void> {
+async function checkBootstrapTokens(stage: Stage, cluster: Cluster, kubectl: Kubectl): Promise<void> {
   const [master] = cluster.nodes;
   const line = (await barque(stage, cluster, ['join-command'])).trim();
   const [, token = '', pin] =
@@ -260,9 +262,9 @@ async function tokens(stage: Stage, cluster: Cluster, kubectl: Kubectl): Promise
     ).exec(line) ?? [];
   assert.ok(token !== '', 'not the line that kubeadm has');
   const id = token.slice(0, 6);
-  const recipe = `openssl x509 -pubkey -noout | openssl pkey -pubin -outform der | openssl dgst -sha256 -hex`;
+  const hashCommand = `openssl x509 -pubkey -noout | openssl pkey -pubin -outform der | openssl dgst -sha256 -hex`;
   const ca = await onNode(stage.lab, master?.name ?? '', `cat ${pki}/ca.crt`);
-  const hash = await inLab(stage.lab, ['sh', '-c', recipe], { input: ca });
+  const hash = await inLab(stage.lab, ['sh', '-c', hashCommand], { input: ca });
   assert.equal(pin, `sha256:${hash.trim().split(' ').at(-1) ?? ''}`);
 
   // like kubeadm join: anonymous discovery, then the token
@@ -299,16 +301,16 @@ async function tokens(stage: Stage, cluster: Cluster, kubectl: Kubectl): Promise
 }
 
 /** Two join credentials like Barque's, valid for a day: one created 25 hours ago, one now. */
-async function oldCredential(stage: Stage, cluster: Cluster): Promise<void> {
+async function checkExpiredCredential(stage: Stage, cluster: Cluster): Promise<void> {
   const shift = ['--import', join(import.meta.dirname, 'shift-clock.mjs')];
-  const ask = ['-n', 'kube-system', 'get', 'configmap', 'kubeadm-config', '-o', 'name'];
-  const make = (user: string, preload: readonly string[], env: Readonly<Record<string, string>>) =>
+  const getConfigMap = ['-n', 'kube-system', 'get', 'configmap', 'kubeadm-config', '-o', 'name'];
+  const createKubeconfig = (user: string, preload: readonly string[], env: Readonly<Record<string, string>>) =>
     barque(stage, cluster, ['kubeconfig', '--user', user, '--group', bootstrappers, '--days', '1'], preload, env);
-  await make('system:bootstrap:old', shift, { LAB_CLOCK_AHEAD_MS: String(-dayAndHour) });
-  await make('system:bootstrap:new', [], {});
+  await createKubeconfig('system:bootstrap:old', shift, { LAB_CLOCK_AHEAD_MS: String(-dayAndHour) });
+  await createKubeconfig('system:bootstrap:new', [], {});
   const [old, fresh] = await Promise.all(
-    ['system:bootstrap:old', 'system:bootstrap:new'].map((user) => as(stage, cluster, user)),
+    ['system:bootstrap:old', 'system:bootstrap:new'].map((user) => kubectlAs(stage, cluster, user)),
   );
-  assert.match((await fresh?.(ask)) ?? '', /kubeadm-config/);
-  await refused(old?.(ask) ?? Promise.resolve(''), /Unauthorized|logged in/);
+  assert.match((await fresh?.(getConfigMap)) ?? '', /kubeadm-config/);
+  await assertRejected(old?.(getConfigMap) ?? Promise.resolve(''), /Unauthorized|logged in/);
 }

@@ -49,7 +49,7 @@ export async function customersRegistry(
   );
   const hash = await run('perl', ['-e', 'print crypt($ARGV[0], q($2y$05$abcdefghijklmnopqrstuu))', login.password], { signal });
   await writeFile(at('htpasswd'), `${login.user}:${hash}\n`);
-  if (seed) await layDown(seed, at('store/docker/registry/v2'));
+  if (seed) await seedStorage(seed, at('store/docker/registry/v2'));
   const config = {
     version: 0.1,
     log: { level: 'error' },
@@ -76,7 +76,7 @@ export async function customersRegistry(
   };
 }
 
-async function layDown({ bundle, name, image }: Seed, content: string): Promise<void> {
+async function seedStorage({ bundle, name, image }: Seed, content: string): Promise<void> {
   for (const file of registryFiles([{ ...image, name: `${project}/${name}` }])) {
     const path = join(content, file.path);
     await mkdir(dirname(path), { recursive: true });

@@ -15,16 +15,16 @@ import { until } from './until.ts';
 const masters = ['m1', 'm2', 'm3'];
 
 /** Creates files with their directories. */
-const planting = (...paths: string[]): string =>
+const createFilesCommand = (...paths: string[]): string =>
   paths.map((path) => `mkdir -p ${join(path, '..')} && echo theirs >${path}`).join(' && ');
 
-async function refused(running: Promise<Ended>, ...codes: string[]): Promise<Ended> {
+async function assertRefused(running: Promise<Ended>, ...codes: string[]): Promise<Ended> {
   const ended = await running;
   assert.deepEqual([ended.status, ended.problems.map(({ code }) => code)], [2, codes], lastWords(ended));
   return ended;
 }
 
-/** The ways in which an operator's mistake, or a second operator, could cost data. */
+/** Tests the guards against data loss by an operator's mistake or by a second operator. */
 export const dataGuards: Scenario = {
   name: 'data-guards',
   shows:
@@ -34,40 +34,51 @@ export const dataGuards: Scenario = {
     const { lab, step, check, say, signal } = stage;
     const on = (node: string, command: string) => onNode(lab, node, command, { signal });
     const cluster = await prepare(stage, { workers: 2 });
-    const { operator: a, version } = cluster;
+    const { operator: original, version } = cluster;
     const spec = labSpec(cluster.nodes.filter(({ name }) => name !== 'w2'));
-    await on('w1', planting('/var/lib/etcd/default/member/wal', '/etc/etcd/pki/ca.crt', '/var/lib/kubelet/plugins/theirs'));
-    await on('m1', planting('/var/lib/etcd/default/member/wal', '/etc/kubernetes/pki/site.key', '/opt/barque/site.barque'));
-    const [ofWorker, ofMasters] = [await wholeMachines(stage, ['w1']), await wholeMachines(stage, ['m1', 'm2'])];
-    await a.writeSpec(spec);
-    await step('apply: three masters and a worker', () => succeeded(a.run('apply')));
-    const kubectl = await kubectlOutside(stage, a, version);
+    await on(
+      'w1',
+      createFilesCommand('/var/lib/etcd/default/member/wal', '/etc/etcd/pki/ca.crt', '/var/lib/kubelet/plugins/theirs'),
+    );
+    await on(
+      'm1',
+      createFilesCommand('/var/lib/etcd/default/member/wal', '/etc/kubernetes/pki/site.key', '/opt/barque/site.barque'),
+    );
+    const [workerBefore, mastersBefore] = [await wholeMachines(stage, ['w1']), await wholeMachines(stage, ['m1', 'm2'])];
+    await original.writeSpec(spec);
+    await step('apply: three masters and a worker', () => succeeded(original.run('apply')));
+    const kubectl = await kubectlOutside(stage, original, version);
 
-    await check("a row for another cluster's master: neither apply nor reset touches it, and nothing advises that", async () => {
-      await on('w2', planting('/etc/kubernetes/pki/ca.key', '/var/lib/etcd/member/wal'));
-      const before = await wholeMachines(stage, ['w2']);
-      await a.writeSpec(labSpec(cluster.nodes));
-      const { problems } = await refused(a.run('apply'), 'check.leftovers');
-      assert.doesNotMatch(JSON.stringify(problems.map((one) => explain(one, 'en'))), /reset/);
-      await refused(a.operate(['reset', '--node', 'w2', '-f', a.specFile]).ended, 'reset.not-ours');
-      assert.deepEqual(changesBetween(before, await wholeMachines(stage, ['w2'])), []);
-      assert.equal(await on('w2', 'cat /var/lib/etcd/member/wal'), 'theirs\n');
-    });
+    await check(
+      "another cluster's master is in the spec: apply and reset leave it alone, and no remedy advises a reset",
+      async () => {
+        await on('w2', createFilesCommand('/etc/kubernetes/pki/ca.key', '/var/lib/etcd/member/wal'));
+        const before = await wholeMachines(stage, ['w2']);
+        await original.writeSpec(labSpec(cluster.nodes));
+        const { problems } = await assertRefused(original.run('apply'), 'check.leftovers');
+        assert.doesNotMatch(JSON.stringify(problems.map((one) => explain(one, 'en'))), /reset/);
+        await assertRefused(original.operate(['reset', '--node', 'w2', '-f', original.specFile]).ended, 'reset.not-ours');
+        assert.deepEqual(changesBetween(before, await wholeMachines(stage, ['w2'])), []);
+        assert.equal(await on('w2', 'cat /var/lib/etcd/member/wal'), 'theirs\n');
+      },
+    );
 
-    const b = a.with({ workspace: join(a.directory, 'copy.barque') });
-    await cp(a.workspace, b.workspace, { recursive: true });
+    const copy = original.with({ workspace: join(original.directory, 'copy.barque') });
+    await cp(original.workspace, copy.workspace, { recursive: true });
     const withPorts = { ...spec, network: { ...spec.network, nodePorts: '20000-22767' } };
     await kubectl(['create', 'secret', 'generic', 'db', '--from-literal=password=plain']);
-    await a.writeSpec({ ...spec, hardening: 'strict' });
-    await step('one copy applies strict hardening', () => succeeded(a.run('apply')));
-    await b.writeSpec(withPorts);
-    await step('the other is refused', () => refused(b.run('apply'), 'workspace.stale'));
+    await original.writeSpec({ ...spec, hardening: 'strict' });
+    await step('one copy of the workspace applies strict hardening', () => succeeded(original.run('apply')));
+    await copy.writeSpec(withPorts);
+    await step('the other copy is refused as stale', () => assertRefused(copy.run('apply'), 'workspace.stale'));
     await step('barque workspace sync', async () => {
-      await inLab(lab, [process.execPath, program, 'workspace', 'sync', '-w', b.workspace, '--secrets', b.secrets], { signal });
-      assert.match(await readFile(join(b.workspace, 'cluster.yaml'), 'utf8'), /^hardening: strict$/m);
+      await inLab(lab, [process.execPath, program, 'workspace', 'sync', '-w', copy.workspace, '--secrets', copy.secrets], {
+        signal,
+      });
+      assert.match(await readFile(join(copy.workspace, 'cluster.yaml'), 'utf8'), /^hardening: strict$/m);
     });
-    await step('it applies its node ports', () => succeeded(b.run('apply')));
-    await check('every API server has both, and reads the encrypted Secret', async () => {
+    await step('the synced copy applies its node port range', () => succeeded(copy.run('apply')));
+    await check('every API server has both settings, and reads the encrypted Secret', async () => {
       for (const master of masters) {
         const flags = await on(master, 'pgrep -a kube-apiserver');
         assert.match(flags, /(?=.*--encryption-provider-config=)(?=.*--service-node-port-range=20000-22767)/s);
@@ -80,51 +91,56 @@ export const dataGuards: Scenario = {
       );
     });
     await check('now the first copy is refused', async () => {
-      await refused(a.operate(['node', 'remove', 'w1']).ended, 'workspace.stale');
+      await assertRefused(original.operate(['node', 'remove', 'w1']).ended, 'workspace.stale');
     });
 
-    const removed = await step('barque node remove w1', () => succeeded(b.operate(['node', 'remove', 'w1']).ended));
-    await check("the paths were listed before, and the host is as it was, with the site's etcd data", async () => {
-      const listed = JSON.stringify(removed.warnings.find(({ problem }) => problem.code === 'clean.deletes'));
-      assert.ok(listed.includes('kubelet.conf') && !listed.includes('/var/lib/etcd'), listed);
-      assert.deepEqual(changesBetween(ofWorker, await wholeMachines(stage, ['w1'])), []);
-    });
-    const [backup] = await listBackups({ dir: b.workspace });
-    await check('its backup was tested, and knows the key of its Secrets', () => {
+    const removed = await step('barque node remove w1', () => succeeded(copy.operate(['node', 'remove', 'w1']).ended));
+    await check(
+      'the removal listed the deleted paths, and restored the host without touching its foreign etcd data',
+      async () => {
+        const listed = JSON.stringify(removed.warnings.find(({ problem }) => problem.code === 'clean.deletes'));
+        assert.ok(listed.includes('kubelet.conf') && !listed.includes('/var/lib/etcd'), listed);
+        assert.deepEqual(changesBetween(workerBefore, await wholeMachines(stage, ['w1'])), []);
+      },
+    );
+    const [backup] = await listBackups({ dir: copy.workspace });
+    await check('the backup before the removal was verified, and records the encryption key', () => {
       assert.deepEqual([backup?.tested, backup?.encryption?.keys], [true, ['secretbox:v1:barque-1']]);
       return Promise.resolve();
     });
 
     const restore = ['restore', backup?.name ?? '', '--confirm', 'lab'];
-    await check('SSH fails to two healthy masters: the restore is refused, and etcd is the same', async () => {
+    await check('a restore is refused while SSH to two healthy masters fails, and etcd is unchanged', async () => {
       const before = await etcdSays(lab, 'm1', 'external');
       const nodes = spec.nodes.map((node) => (['m2', 'm3'].includes(node.name) ? { ...node, port: 2222 } : node));
-      await b.writeSpec({ ...withPorts, hardening: 'strict', nodes });
+      await copy.writeSpec({ ...withPorts, hardening: 'strict', nodes });
       const withoutSsh = () =>
-        refused(b.operate([...restore, '-f', b.specFile]).ended, 'restore.still-running', 'restore.still-running');
+        assertRefused(copy.operate([...restore, '-f', copy.specFile]).ended, 'restore.still-running', 'restore.still-running');
       try {
         await withoutSsh();
         assert.equal((await etcdSays(lab, 'm1', 'external')).cluster, before.cluster);
-        // now neither its etcd member nor its API server can tell
+        // now neither m1's etcd member nor its API server can report on the other masters
         await on('m1', 'systemctl stop barque-etcd');
         await withoutSsh();
       } finally {
         await on('m1', 'systemctl start barque-etcd');
       }
     });
-    await check('a master that is off does not prevent it', async () => {
+    await check('a master that is off does not block a restore', async () => {
       await off(lab, 'm3');
       const isDown = async () =>
         (await getObjects(kubectl, 'nodes')).some((node) => node.metadata.name === 'm3' && !isReady(node));
       await until('m3 not Ready', 240, async () => (await isDown()) || undefined, signal);
-      const declined = await refused(startBarque(lab, [...restore, '-w', b.workspace, '--secrets', b.secrets], { signal }).ended);
+      const declined = await assertRefused(
+        startBarque(lab, [...restore, '-w', copy.workspace, '--secrets', copy.secrets], { signal }).ended,
+      );
       assert.ok(declined.warnings.some(({ problem }) => problem.code === 'restore.left-out'));
     });
 
-    const reset = await step('barque reset --all', () => succeeded(b.operate(['reset', '--all', '--confirm', 'lab']).ended));
+    const reset = await step('barque reset --all', () => succeeded(copy.operate(['reset', '--all', '--confirm', 'lab']).ended));
     say(`        removal ${removed.seconds.toFixed(0)} s, reset ${reset.seconds.toFixed(0)} s`);
-    await check("the masters are as they were, with the site's files", async () => {
-      assert.deepEqual(changesBetween(ofMasters, await wholeMachines(stage, ['m1', 'm2'])), []);
+    await check('the masters are back in their initial state, with their foreign files', async () => {
+      assert.deepEqual(changesBetween(mastersBefore, await wholeMachines(stage, ['m1', 'm2'])), []);
     });
   },
 };

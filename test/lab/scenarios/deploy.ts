@@ -14,20 +14,20 @@ export interface DeployOptions extends Omit<UpOptions, 'signal'>, Omit<SpecOptio
   readonly choose?: (nodes: readonly LabNode[]) => readonly LabNode[];
 }
 
-/** Starts a lab, with an operator who has a spec for it. */
+/** Starts the lab's nodes and writes a spec for them, without deploying. */
 export async function prepare(stage: Stage, options: DeployOptions = {}): Promise<Cluster> {
   const { lab, step, signal } = stage;
-  const { version = defaultVersion, etcd = 'external', card = 1, choose, bundle, ...rest } = options;
-  const all = await step('lab up', () => up(lab, { ...rest, cards: rest.cards ?? card, signal }));
+  const { version = defaultVersion, etcd = 'external', card: nic = 1, choose, bundle, ...rest } = options;
+  const all = await step('lab up', () => up(lab, { ...rest, cards: rest.cards ?? nic, signal }));
   const nodes = choose?.(all) ?? all;
-  const spec = labSpec(nodes, { ...rest, etcd, card, kubernetes: version });
+  const spec = labSpec(nodes, { ...rest, etcd, card: nic, kubernetes: version });
   const operator = await step(`bundle of ${version}`, () => newOperator(stage, version, spec));
   return {
     operator: bundle === undefined ? operator : operator.with({ bundle }),
     nodes,
     version,
     topology: etcd,
-    card,
+    card: nic,
     holders: spec.endpoint.kind === 'keepalived' ? 1 : 0,
   };
 }
@@ -36,8 +36,8 @@ export async function prepare(stage: Stage, options: DeployOptions = {}): Promis
 export async function deploy(stage: Stage, options: DeployOptions = {}): Promise<Cluster & { readonly ended: Ended }> {
   const cluster = await prepare(stage, options);
   const { length } = cluster.nodes;
-  const what = `apply: ${length} nodes, ${cluster.topology} etcd, ${cluster.version}`;
-  const ended = await stage.step(what, () => succeeded(cluster.operator.run('apply')));
+  const title = `apply: ${length} nodes, ${cluster.topology} etcd, ${cluster.version}`;
+  const ended = await stage.step(title, () => succeeded(cluster.operator.run('apply')));
   return { ...cluster, ended };
 }
 
@@ -52,7 +52,7 @@ export const oneAfterAnother = (parts: readonly Scenario[]): Pick<Scenario, 'par
   },
 });
 
-/** The output of a barque process that must have succeeded. */
+/** Waits for a barque process, and asserts that its run succeeded. */
 export async function succeeded(running: Promise<Ended>): Promise<Ended> {
   const ended = await running;
   assert.equal(ended.status, 0, lastWords(ended));
@@ -63,7 +63,7 @@ export async function succeeded(running: Promise<Ended>): Promise<Ended> {
 
 /** Applies again and checks that nothing was changed. Returns the number of seconds. */
 export async function applyAgain({ step, say }: Stage, operator: Operator): Promise<number> {
-  return await step('applied again: nothing is changed', async () => {
+  return await step('a second apply changes nothing', async () => {
     const ended = await succeeded(operator.run('apply'));
     assert.deepEqual(changedSteps(ended), []);
     say(`        applied again in ${ended.seconds.toFixed(2)} s`);

@@ -5,9 +5,9 @@ import { type Cluster, proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
 
-/** A line that needs most of a minute for the files that the nodes lack. */
-const line = { rate: '40mbit' };
-const [victim, behind] = ['m2', 'w1'];
+/** A link so slow that the transfer of the missing blobs takes most of a minute. */
+const slowLink = { rate: '40mbit' };
+const [victim, lastInChain] = ['m2', 'w1'];
 
 /** Prints files that the distribution may have left on a node. */
 const leftovers =
@@ -25,21 +25,21 @@ export const distribute: Scenario = {
     const cluster = await prepare(stage);
     const { operator, nodes } = cluster;
     await operator.writeSpec({ ...labSpec(nodes), distribution: 'chain' });
-    await shapeOperator(lab, line);
+    await shapeOperator(lab, slowLink);
     await step('apply is killed while blobs arrive', async () => {
       const barque = operator.start('apply');
-      await arrives(stage, 10_000_000);
-      assert.notEqual(await printed(stage, cluster, leftovers), '', 'the nodes should trust each other now');
+      await waitForTransfer(stage, 10_000_000);
+      assert.notEqual(await runOnAllNodes(stage, cluster, leftovers), '', 'the nodes should trust each other now');
       barque.kill();
       await barque.ended;
     });
-    await check('the relay keys are removed after the kill', () => nothing(stage, cluster, leftovers));
+    await check('the relay keys are removed after the kill', () => waitForNoOutput(stage, cluster, leftovers));
     await step(`resume: ${victim} loses its power while blobs arrive, is bypassed, and comes back`, async () => {
       const before = await sentBytes(stage);
       const barque = operator.startInWorkspace('resume');
-      await arrives(stage, 10_000_000);
+      await waitForTransfer(stage, 10_000_000);
       await off(lab, victim);
-      await arrives(stage, 20_000_000);
+      await waitForTransfer(stage, 20_000_000);
       await on(lab, victim, { signal: stage.signal });
       const ended = await barque.ended;
       say(`        the operator has sent ${((await sentBytes(stage)) - before) / 1e6} MB; it ended with ${String(ended.status)}`);
@@ -47,28 +47,37 @@ export const distribute: Scenario = {
       if (ended.status !== 0) await succeeded(operator.startInWorkspace('resume').ended);
     });
     await check('nothing is left on the nodes: no relay key, no authorized_keys entry, no blob store', () =>
-      nothing(stage, cluster, `${leftovers}; ${store}`),
+      waitForNoOutput(stage, cluster, `${leftovers}; ${store}`),
     );
     await proveFromOutside(stage, cluster);
   },
 };
 
-/** Waits until the last host of the chain has received this many more bytes by its NIC: it also unpacks what it received. */
-async function arrives(stage: Stage, bytes: number): Promise<void> {
-  const stored = async () => Number(await onNode(stage.lab, behind, "sed -n 's/^ *eth0: *\\([0-9]*\\).*/\\1/p' /proc/net/dev"));
-  const had = await stored();
-  await until(`more arrives at ${behind}`, 120, async () => (await stored()) > had + bytes || undefined, stage.signal);
+/**
+ * Waits until the last host of the chain has received this many more bytes. They are counted at its NIC, because it also unpacks
+ * them.
+ */
+async function waitForTransfer(stage: Stage, bytes: number): Promise<void> {
+  const receivedBytes = async () =>
+    Number(await onNode(stage.lab, lastInChain, "sed -n 's/^ *eth0: *\\([0-9]*\\).*/\\1/p' /proc/net/dev"));
+  const before = await receivedBytes();
+  await until(
+    `${lastInChain} receives more data`,
+    120,
+    async () => (await receivedBytes()) > before + bytes || undefined,
+    stage.signal,
+  );
 }
 
-const printed = async ({ lab }: Stage, { nodes }: Cluster, command: string): Promise<string> =>
+const runOnAllNodes = async ({ lab }: Stage, { nodes }: Cluster, command: string): Promise<string> =>
   (await Promise.all(nodes.map(async ({ name }) => (await onNode(lab, name, `{ ${command}; } || :`)).trim()))).join('\n').trim();
 
-async function nothing(stage: Stage, cluster: Cluster, command: string): Promise<void> {
-  const look = async () => {
-    assert.equal(await printed(stage, cluster, command), '');
+async function waitForNoOutput(stage: Stage, cluster: Cluster, command: string): Promise<void> {
+  const isEmpty = async () => {
+    assert.equal(await runOnAllNodes(stage, cluster, command), '');
     return true;
   };
-  await until('nothing is left', 20, look, stage.signal);
+  await until('nothing is left', 20, isEmpty, stage.signal);
 }
 
 const sentBytes = async ({ lab }: Stage): Promise<number> =>

@@ -22,7 +22,7 @@ const masters = ['m1', 'm2', 'm3'];
  * Writes values of 1 MB until etcd refuses one. Eight keys are overwritten, so most of it is history, and a backup fits the quota after
  * a compaction. The loop has room for a compaction by an API server in between.
  */
-const filling = `for i in $(seq 300); do head -c 1000000 /dev/zero | tr '\\0' x | ${etcdctl('external', 'put', '/filling/$((i % 8))')} >/dev/null 2>/tmp/filling || ! grep -q 'space exceeded' /tmp/filling || exit 0; done; cat /tmp/filling >&2; exit 1`;
+const fillScript = `for i in $(seq 300); do head -c 1000000 /dev/zero | tr '\\0' x | ${etcdctl('external', 'put', '/filling/$((i % 8))')} >/dev/null 2>/tmp/filling || ! grep -q 'space exceeded' /tmp/filling || exit 0; done; cat /tmp/filling >&2; exit 1`;
 
 /** etcd is filled to its quota, backed up, defragmented and restored. */
 export const etcdFull: Scenario = {
@@ -45,10 +45,10 @@ export const etcdFull: Scenario = {
 
     const writer = startWriter(lab, operator.adminConf, namespace);
     try {
-      await step('a client writes', () => writesAgain(stage, writer));
-      await step('etcd is filled until NOSPACE', () => onNode(lab, 'm1', filling, { signal }));
+      await step('a client writes', () => waitForWrites(stage, writer));
+      await step('etcd is filled until NOSPACE', () => onNode(lab, 'm1', fillScript, { signal }));
       await check('status names the alarm, and shows three members with their quota', async () => {
-        const { exit, status } = await statusOf(stage, operator);
+        const { exit, status } = await readStatus(stage, operator);
         say(
           `        under the alarm: ${status.state.kind}; API servers: ${status.apiServers.map(({ state }) => state).join(', ')}`,
         );
@@ -59,23 +59,23 @@ export const etcdFull: Scenario = {
         );
       });
       await step('barque backup under the alarm', () => succeeded(operator.operate(['backup']).ended));
-      await step('the filling is deleted', () =>
+      await step('delete the filler keys', () =>
         onNode(lab, 'm1', etcdctl('external', 'del', '--prefix', '/filling/'), { signal }),
       );
-      const cured = await step('barque etcd defrag ends the alarm', defrag);
-      say(`        ${cured.seconds.toFixed(0)} s`);
-      await step('the client writes again', () => writesAgain(stage, writer));
+      const defragmented = await step('barque etcd defrag clears the alarm', defrag);
+      say(`        ${defragmented.seconds.toFixed(0)} s`);
+      await step('the client writes again', () => waitForWrites(stage, writer));
     } finally {
       await writer.stop();
     }
-    await check('no acknowledged write is lost', () => noneLost(kubectl, writer));
-    await check('status is good', () => isHealthy(stage, operator, 64));
+    await check('no acknowledged write is lost', () => assertNoWriteLost(kubectl, writer));
+    await check('status reports no warning', () => assertHealthy(stage, operator, 64));
 
     const leader = (await etcdSays(lab, 'm1', 'external')).members.find(({ leads }) => leads)?.name;
-    const again = await whileWriting(stage, cluster, 'barque etcd defrag of a healthy cluster', defrag);
+    const secondDefrag = await whileWriting(stage, cluster, 'barque etcd defrag of a healthy cluster', defrag);
     await check('every member was defragmented, the leader last', () => {
-      const turns = changedSteps(again).filter((id) => id.startsWith('defragment/'));
-      assert.deepEqual([turns.length, turns.at(-1)], [3, `defragment/${leader ?? ''}`]);
+      const defragSteps = changedSteps(secondDefrag).filter((id) => id.startsWith('defragment/'));
+      assert.deepEqual([defragSteps.length, defragSteps.at(-1)], [3, `defragment/${leader ?? ''}`]);
       return Promise.resolve();
     });
 
@@ -84,36 +84,36 @@ export const etcdFull: Scenario = {
       succeeded(operator.operate(['restore', backup, '--confirm', 'lab']).ended),
     );
     say(`        ${restored.seconds.toFixed(0)} s`);
-    await check('it has the filling, and no alarm', async () => {
+    await check('the restored etcd has the filler keys, and no alarm', async () => {
       const keys = await onNode(lab, 'm1', etcdctl('external', 'get', '--prefix', '/filling/', '--keys-only'), { signal });
       assert.equal(keys.split('\n').filter((key) => key !== '').length, 8);
       await kubectl(['-n', namespace, 'create', 'configmap', 'after-restore']);
-      await isHealthy(stage, operator, 64);
+      await assertHealthy(stage, operator, 64);
     });
 
     await whileWriting(stage, cluster, 'apply: a quota of 128 MiB', () => applyWith('128Mi'));
-    await check('all members run with it', () => isHealthy(stage, operator, 128));
+    await check('all members run with the new quota', () => assertHealthy(stage, operator, 128));
   },
 };
 
 const acknowledged = ({ writes }: Writer): string[] => writes.filter(({ ok }) => ok).map(({ name }) => name);
 
 /** Waits until ten more writes were acknowledged. */
-async function writesAgain({ signal }: Stage, writer: Writer): Promise<void> {
+async function waitForWrites({ signal }: Stage, writer: Writer): Promise<void> {
   const wanted = acknowledged(writer).length + 10;
   await until('acknowledged writes', 60, () => Promise.resolve(acknowledged(writer).length >= wanted || undefined), signal);
 }
 
-async function noneLost(kubectl: Kubectl, writer: Writer): Promise<void> {
-  const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
+async function assertNoWriteLost(kubectl: Kubectl, writer: Writer): Promise<void> {
+  const stored = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
   assert.deepEqual(
-    acknowledged(writer).filter((name) => !there.has(`configmap/${name}`)),
+    acknowledged(writer).filter((name) => !stored.has(`configmap/${name}`)),
     [],
   );
 }
 
 /** The output of `barque status --json`, and its exit status. */
-async function statusOf(
+async function readStatus(
   { lab, signal }: Stage,
   { workspace, secrets }: Operator,
 ): Promise<{ exit: number; status: z.infer<typeof statusLine> }> {
@@ -125,8 +125,8 @@ async function statusOf(
 }
 
 /** @param quota in MiB */
-async function isHealthy(stage: Stage, operator: Operator, quota: number): Promise<void> {
-  const { exit, status } = await statusOf(stage, operator);
+async function assertHealthy(stage: Stage, operator: Operator, quota: number): Promise<void> {
+  const { exit, status } = await readStatus(stage, operator);
   assert.deepEqual([exit, status.warnings], [0, []], JSON.stringify(status));
   assert.deepEqual(
     status.etcd.map((member) => 'version' in member && member.quota),

@@ -49,28 +49,28 @@ export interface Member {
 
 /** The state of etcd on a master, over SSH. @throws if a member does not answer */
 export async function etcdSays(lab: Lab, master: string, topology: Topology): Promise<{ cluster: string; members: Member[] }> {
-  const ask = (...args: string[]) => onNode(lab, master, etcdctl(topology, ...args, '-w', 'json'));
-  const { header: head, members } = memberList.parse(exactJson(await ask('member', 'list')));
-  const health = healthList.parse(exactJson(await ask('endpoint', 'health', '--cluster')));
-  const status = statusList.parse(exactJson(await ask('endpoint', 'status', '--cluster')));
+  const query = (...args: string[]) => onNode(lab, master, etcdctl(topology, ...args, '-w', 'json'));
+  const { header: listHeader, members } = memberList.parse(exactJson(await query('member', 'list')));
+  const health = healthList.parse(exactJson(await query('endpoint', 'health', '--cluster')));
+  const status = statusList.parse(exactJson(await query('endpoint', 'status', '--cluster')));
   const leader = status[0]?.Status.leader;
   return {
-    cluster: head.cluster_id,
+    cluster: listHeader.cluster_id,
     members: members.map(({ ID, name, clientURLs, isLearner }) => ({
       id: ID,
       name,
       learner: isLearner,
-      healthy: health.some(({ endpoint, health: well }) => well && clientURLs.includes(endpoint)),
+      healthy: health.some(({ endpoint, health: isHealthy }) => isHealthy && clientURLs.includes(endpoint)),
       leads: ID === leader,
     })),
   };
 }
 
-/** What controllers make and delete by themselves. */
+/** Keys that controllers create and delete by themselves. */
 const transientKeys =
   /^\/registry\/(events|leases|masterleases|pods|endpointslices|certificatesigningrequests|secrets\/kube-system\/bootstrap-token-)/;
 
-/** The keys of Kubernetes in etcd, sorted, without those that come and go by themselves. */
+/** Lists Kubernetes' keys in etcd, sorted, without the transient ones. */
 export async function persistentKeys(lab: Lab, master: string, topology: Topology): Promise<string[]> {
   const keys = await onNode(lab, master, etcdctl(topology, 'get', '--prefix', '/registry/', '--keys-only'));
   return keys.split('\n').filter((key) => key !== '' && !transientKeys.test(key));

@@ -9,7 +9,7 @@ import type { Scenario, Stage } from './stage.ts';
 import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
 
-/** A cluster on hosts whose firewalls let in nothing but SSH. */
+/** Deploys on hosts whose firewalls allow only SSH. */
 const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
   name: 'firewall',
   shows:
@@ -30,33 +30,33 @@ const behindFirewalls = (etcd: 'external' | 'stacked'): Scenario => ({
     const before = new Map(await Promise.all(all.map(async ({ name }) => [name, await listedOn(stage, name)] as const)));
     await step('apply: 4 nodes', () => succeeded(operator.run('apply')));
     await proveFromOutside(stage, cluster);
-    await check('nothing else is open', () => onlyFlows(stage, nodes));
+    await check("only the cluster's ports are open", () => assertOnlyClusterPortsOpen(stage, nodes));
 
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     await operator.writeSpec(labSpec(all, { etcd }));
     await whileWriting(stage, cluster, 'one more worker', () => succeeded(operator.run('apply')));
     await whileWriting(stage, cluster, 'renewed', () => succeeded(operator.operate(['certs', 'renew']).ended));
     await proveFromOutside(stage, { ...cluster, nodes: all });
-    await check('nothing else is open with one more', () => onlyFlows(stage, all));
+    await check("only the cluster's ports are open after a worker has joined", () => assertOnlyClusterPortsOpen(stage, all));
 
-    await step('every firewall loads its rules anew, and the cluster goes on', async () => {
+    await step("every firewall reloads its rules, and the cluster's ports stay open", async () => {
       for (const { name } of all) await loadAgain(stage, name);
-      await onlyFlows(stage, all);
+      await assertOnlyClusterPortsOpen(stage, all);
     });
-    await step('every node starts again, and the cluster comes back', async () => {
+    await step('the cluster recovers after all nodes are power-cycled', async () => {
       for (const { name } of all) await off(lab, name);
       await Promise.all(all.map(({ name }) => on(lab, name, { signal })));
       const ready = async () => (await getObjects(kubectl, 'nodes')).filter(isReady).length === all.length || undefined;
       await until('all nodes are Ready', 300, ready, signal);
       // they count as Ready for some time after they have lost their power
       for (const { name, addresses } of all.filter(({ role }) => role === 'master')) {
-        // one that only listens ends again if its etcd takes more than 20 s
-        const asked = () => kubectl([`--server=https://${addresses[0] ?? ''}:${api}`, 'get', '--raw', '/readyz']);
-        await until(`the API server of ${name} is ready`, 300, asked, signal);
+        // an API server that is listening still exits if its etcd takes more than 20 s
+        const probeReadyz = () => kubectl([`--server=https://${addresses[0] ?? ''}:${api}`, 'get', '--raw', '/readyz']);
+        await until(`the API server of ${name} is ready`, 300, probeReadyz, signal);
       }
     });
     await listenOnStray(stage, all);
-    await check('nothing else is open after a restart', () => onlyFlows(stage, all));
+    await check("only the cluster's ports are open after a reboot", () => assertOnlyClusterPortsOpen(stage, all));
     await applyAgain(stage, operator);
 
     await step('reset', () => succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
@@ -77,17 +77,18 @@ export const firewallStacked = {
 const [ssh, api, etcd, etcdPeers, kubelet] = [22, 6443, 2379, 2380, 10250];
 
 /** Tries every port on which a node listens: from the operator's machine, from a worker and from a master. */
-async function onlyFlows(stage: Stage, nodes: readonly LabNode[]): Promise<void> {
-  const first = (role: LabNode['role'], but: LabNode) => nodes.find((one) => one.role === role && one !== but);
+async function assertOnlyClusterPortsOpen(stage: Stage, nodes: readonly LabNode[]): Promise<void> {
+  const first = (role: LabNode['role'], except: LabNode) => nodes.find((one) => one.role === role && one !== except);
   for (const node of nodes) {
     const master = node.role === 'master';
-    const anybody = master ? [ssh, api] : [ssh];
-    assert.deepEqual(await openPorts(stage, node), anybody, `${node.name} from outside`);
+    const publicPorts = master ? [ssh, api] : [ssh];
+    assert.deepEqual(await openPorts(stage, node), publicPorts, `${node.name} from outside`);
     const worker = first('worker', node);
-    if (worker) assert.deepEqual(await openPorts(stage, node, worker), [...anybody, kubelet], `${node.name} from ${worker.name}`);
+    if (worker)
+      assert.deepEqual(await openPorts(stage, node, worker), [...publicPorts, kubelet], `${node.name} from ${worker.name}`);
     assert.equal(await takesStrayDatagrams(stage, node, worker), false, `UDP to ${node.name}`);
     const other = first('master', node);
-    const ofMasters = master ? [ssh, etcd, etcdPeers, api, kubelet] : [ssh, kubelet];
-    if (other) assert.deepEqual(await openPorts(stage, node, other), ofMasters, `${node.name} from ${other.name}`);
+    const portsForMasters = master ? [ssh, etcd, etcdPeers, api, kubelet] : [ssh, kubelet];
+    if (other) assert.deepEqual(await openPorts(stage, node, other), portsForMasters, `${node.name} from ${other.name}`);
   }
 }

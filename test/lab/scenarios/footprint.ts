@@ -28,14 +28,14 @@ export const runtimePaths = [
 ];
 
 /** Every file with its type, mode, owner, size and the time of its last change. Reading a file changes none of these. */
-const list = (except: readonly string[], format = '%p %y %m %U:%G %s %C@ %l') => {
+const listFilesCommand = (except: readonly string[], format = '%p %y %m %U:%G %s %C@ %l') => {
   const prune = [...volatile, ...except].map((path) => `-path '${path}'`).join(' -o ');
   // the checks measure a new master's disk with a file there that is deleted at once, which leaves only the directory's time
-  const measured = `-path /var/lib -printf '%p %y %m %U:%G\\n'`;
-  return `find / /var /data -xdev \\( ${prune} \\) -prune -o ${measured} -o -printf '${format}\\n' | sort`;
+  const varLibWithoutTime = `-path /var/lib -printf '%p %y %m %U:%G\\n'`;
+  return `find / /var /data -xdev \\( ${prune} \\) -prune -o ${varLibWithoutTime} -o -printf '${format}\\n' | sort`;
 };
 
-const questions = {
+const stateCommands = {
   addresses: 'ip -o address show | sed "s/valid_lft.*//"; ip route',
   units:
     "systemctl list-units --type=service,socket,mount --state=active --plain --no-legend | sed 's/ .*//' | grep -v -e '^user' -e '^run-user'",
@@ -43,17 +43,17 @@ const questions = {
 };
 
 /**
- * What stays on a node that a cluster has left, and why: sudo's note about its first use, and the directory that containerd creates for
- * pods that mount the kernel's modules, which lab nodes do not have.
+ * Paths that remain after a node is removed: sudo's first-use marker, and the directory that containerd creates for pods that mount
+ * the kernel modules, which lab nodes do not have.
  */
-const staying = ['/home/ops/.sudo_as_admin_successful', '/usr/lib/modules'];
+const expectedLeftovers = ['/home/ops/.sudo_as_admin_successful', '/usr/lib/modules'];
 
 /**
- * What must be as before after a cluster has left a node: every path, the contents of settings, and the kernel settings of the
- * node itself (not those of the machine that it runs on).
+ * Commands for the state that must be restored when a node is removed: every path, the contents of configuration files, and the
+ * node's own sysctls (not those of the lab machine).
  */
-const lasting = {
-  files: list(staying, '%p %y %m %U:%G %l'),
+const cleanupCommands = {
+  files: listFilesCommand(expectedLeftovers, '%p %y %m %U:%G %l'),
   contents:
     'find /etc /root /home /opt /usr/local -xdev -type f ! -name .sudo_as_admin_successful -exec sha256sum {} + | sort -k 2',
   cards: 'ls /sys/class/net',
@@ -71,23 +71,23 @@ export const footprints = (
   stage: Pick<Stage, 'lab'>,
   nodes: readonly string[],
   except: readonly string[] = [],
-): Promise<Map<string, Footprint>> => look(stage, nodes, { files: list(except), ...questions });
+): Promise<Map<string, Footprint>> => collect(stage, nodes, { files: listFilesCommand(except), ...stateCommands });
 
-/** Reads everything that must be as before after a cluster has left. */
+/** Reads all the state that must be restored when a node is removed. */
 export const wholeMachines = (stage: Pick<Stage, 'lab'>, nodes: readonly string[]): Promise<Map<string, Footprint>> =>
-  look(stage, nodes, { ...questions, ...lasting });
+  collect(stage, nodes, { ...stateCommands, ...cleanupCommands });
 
-async function look(
+async function collect(
   { lab }: Pick<Stage, 'lab'>,
   nodes: readonly string[],
-  asked: Readonly<Record<string, string>>,
+  commands: Readonly<Record<string, string>>,
 ): Promise<Map<string, Footprint>> {
-  const command = Object.values(asked).join('; echo ----; ');
-  const looks = nodes.map(async (node) => {
+  const command = Object.values(commands).join('; echo ----; ');
+  const results = nodes.map(async (node) => {
     const parts = (await onNode(lab, node, command)).split('----\n');
-    return [node, new Map(Object.keys(asked).map((name, i) => [name, (parts[i] ?? '').trim().split('\n')]))] as const;
+    return [node, new Map(Object.keys(commands).map((name, i) => [name, (parts[i] ?? '').trim().split('\n')]))] as const;
   });
-  return new Map(await Promise.all(looks));
+  return new Map(await Promise.all(results));
 }
 
 /** The changes by node: removed lines (-) and added ones (+). */
@@ -95,10 +95,10 @@ export function changesBetween(before: ReadonlyMap<string, Footprint>, after: Re
   return [...before].flatMap(([node, parts]) =>
     [...parts].flatMap(([name, lines]) => {
       const now = after.get(node)?.get(name) ?? [];
-      const [was, is] = [new Set(lines), new Set(now)];
+      const [oldLines, newLines] = [new Set(lines), new Set(now)];
       return [
-        ...lines.filter((line) => !is.has(line)).map((line) => `${node}: - ${line}`),
-        ...now.filter((line) => !was.has(line)).map((line) => `${node}: + ${line}`),
+        ...lines.filter((line) => !newLines.has(line)).map((line) => `${node}: - ${line}`),
+        ...now.filter((line) => !oldLines.has(line)).map((line) => `${node}: + ${line}`),
       ];
     }),
   );

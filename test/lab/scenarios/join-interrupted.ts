@@ -21,7 +21,7 @@ export const joinInterrupted: Scenario = {
     const cluster = await prepare(stage, { bare: true });
     const { operator } = cluster;
 
-    const readyWithoutJoin = async () => {
+    const assertReadyButNotJoined = async () => {
       const kubectl = '/opt/barque/bin/kubectl --kubeconfig /etc/kubernetes/kubelet.conf';
       const ready = `${kubectl} wait node/${master} --for=condition=Ready --timeout=2s`;
       await until(`${master} Ready`, 90, () => onNode(lab, master, ready), signal);
@@ -55,10 +55,10 @@ export const joinInterrupted: Scenario = {
         assert.ok(triggers.length > 0, 'nothing was interrupted');
         const isMastersJoin = (e: RunEvent) =>
           e.type === 'step-finished' && e.step === `join/${master}` && e.outcome === 'failed';
-        if (ended.events.some(isMastersJoin)) await readyWithoutJoin();
+        if (ended.events.some(isMastersJoin)) await assertReadyButNotJoined();
         if (!(await list(lab)).every((node) => node.running)) await on(lab, worker, { signal });
       });
-    await step('resume: success', () => succeeded(operator.startInWorkspace('resume').ended));
+    await step('resume succeeds', () => succeeded(operator.startInWorkspace('resume').ended));
     await proveFromOutside(stage, cluster);
   },
 };

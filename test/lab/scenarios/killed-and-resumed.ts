@@ -16,16 +16,20 @@ export interface Resumable {
 const seed = process.env['BARQUE_LAB_SEED'] ?? '1';
 
 /**
- * Ends an operation with SIGKILL while it changes a resource, and resumes it. Returns the time and the events of both runs.
- * @param earlier a whole run of the same operation; this one may change a few resources less
+ * Kills an operation with SIGKILL while it changes a resource, and resumes it. Returns the time and the events of both runs.
+ * @param referenceRun a complete run of the same operation; this one may change slightly fewer resources
  */
-export async function killedAndResumed({ say }: Stage, operation: Resumable, earlier: Pick<Ended, 'events'>): Promise<Ended> {
-  const changes = earlier.events.filter(({ type }) => type === 'resource-changing').length;
-  const chance = createHash('sha256').update(`${seed} ${operation.title}`).digest().readUInt16BE() / 2 ** 16;
-  let left = Math.floor(chance * changes * 0.9);
+export async function killedAndResumed(
+  { say }: Stage,
+  operation: Resumable,
+  referenceRun: Pick<Ended, 'events'>,
+): Promise<Ended> {
+  const changes = referenceRun.events.filter(({ type }) => type === 'resource-changing').length;
+  const fraction = createHash('sha256').update(`${seed} ${operation.title}`).digest().readUInt16BE() / 2 ** 16;
+  let changesLeft = Math.floor(fraction * changes * 0.9);
   const barque = operation.start({
     onEvent: (event) => {
-      if (event.type !== 'resource-changing' || left-- !== 0) return;
+      if (event.type !== 'resource-changing' || changesLeft-- !== 0) return;
       barque.kill();
       say(`        killed in ${event.step}, at ${event.what} (BARQUE_LAB_SEED=${seed})`);
     },

@@ -12,25 +12,33 @@ import type { Scenario, Stage } from './stage.ts';
 interface KillPoint {
   readonly when: string;
   readonly triggers: (event: RunEvent) => boolean;
-  /** Whether there may be data from then on. */
+  /** Whether the cluster is bootstrapped by then, and so may have data. */
   readonly founded: boolean;
 }
 
-const during = (title: string, event: RunEvent): boolean => 'step' in event && event.step.startsWith(`${title}/`);
+const isInStep = (title: string, event: RunEvent): boolean => 'step' in event && event.step.startsWith(`${title}/`);
 
 export const killPoints: readonly KillPoint[] = [
   {
     when: 'while images are sent',
     founded: false,
-    triggers: (event) => event.type === 'step-progress' && during('images', event),
+    triggers: (event) => event.type === 'step-progress' && isInStep('images', event),
   },
   {
     when: 'while a member of etcd is started',
     founded: false,
-    triggers: (event) => event.type === 'resource-changing' && during('etcd', event) && event.what.startsWith('service '),
+    triggers: (event) => event.type === 'resource-changing' && isInStep('etcd', event) && event.what.startsWith('service '),
   },
-  { when: 'while kubeadm init runs', founded: true, triggers: (event) => event.type === 'step-output' && during('init', event) },
-  { when: 'while kubeadm join runs', founded: true, triggers: (event) => event.type === 'step-output' && during('join', event) },
+  {
+    when: 'while kubeadm init runs',
+    founded: true,
+    triggers: (event) => event.type === 'step-output' && isInStep('init', event),
+  },
+  {
+    when: 'while kubeadm join runs',
+    founded: true,
+    triggers: (event) => event.type === 'step-output' && isInStep('join', event),
+  },
 ];
 
 /** One deployment that is killed four times and continued each time. */
@@ -46,29 +54,29 @@ export const killed: Scenario = {
     const identities: Identity[] = [];
     try {
       // Their order depends on the machine: each time the next remaining one counts.
-      for (let left = killPoints; left.length > 0;) {
-        const command = left === killPoints ? 'apply' : 'resume';
-        const triggered = await step(`${command} is killed`, () => killedBy(cluster, command, left));
-        left = left.filter((point) => point !== triggered);
-        identities.push(await identityOf(stage, cluster));
-        say(`        ${triggered.when}; ${described(identities.at(-1))}`);
+      for (let remaining = killPoints; remaining.length > 0;) {
+        const command = remaining === killPoints ? 'apply' : 'resume';
+        const triggered = await step(`${command} is killed`, () => killedBy(cluster, command, remaining));
+        remaining = remaining.filter((point) => point !== triggered);
+        identities.push(await readIdentity(stage, cluster));
+        say(`        ${triggered.when}; ${formatIdentity(identities.at(-1))}`);
       }
-      await step('resume: success', () => succeeded(cluster.operator.startInWorkspace('resume').ended));
+      await step('resume succeeds', () => succeeded(cluster.operator.startInWorkspace('resume').ended));
     } finally {
       await watch.stop();
     }
-    const seen = watch.seen();
+    const kubeadmRuns = watch.seen();
     say(
-      `        kubeadm ran ${seen.map(({ node, verb, from, to }) => `${verb} on ${node} for ${((to - from) / 1000).toFixed(1)} s`).join(', ')}`,
+      `        kubeadm ran ${kubeadmRuns.map(({ node, verb, from, to }) => `${verb} on ${node} for ${((to - from) / 1000).toFixed(1)} s`).join(', ')}`,
     );
     await step('kubeadm ran on every node, and never two at once', async () => {
-      assert.deepEqual([...new Set(seen.map(({ node }) => node))].sort(), cluster.nodes.map(({ name }) => name).sort());
-      assert.deepEqual(overlaps(seen), []);
+      assert.deepEqual([...new Set(kubeadmRuns.map(({ node }) => node))].sort(), cluster.nodes.map(({ name }) => name).sort());
+      assert.deepEqual(overlaps(kubeadmRuns), []);
       await Promise.resolve();
     });
-    await step("the authority's hash, etcd's cluster id and kube-system's uid are what they were before each kill", async () => {
-      const last = await identityOf(stage, cluster);
-      assert.equal(Object.keys(last).length, 9, `three values of each master are expected; ${described(last)}`);
+    await step("the CA's hash, etcd's cluster ID and kube-system's UID are the same as before each kill", async () => {
+      const last = await readIdentity(stage, cluster);
+      assert.equal(Object.keys(last).length, 9, `three values of each master are expected; ${formatIdentity(last)}`);
       for (const earlier of identities)
         for (const [what, value] of Object.entries(earlier)) assert.equal(last[what], value, `${what} has changed`);
     });
@@ -80,17 +88,17 @@ export const killed: Scenario = {
 export async function killedBy(
   { operator }: Cluster,
   command: 'apply' | 'resume',
-  left: readonly KillPoint[],
+  remaining: readonly KillPoint[],
 ): Promise<KillPoint> {
   let triggered: KillPoint | undefined;
   const onEvent = (event: RunEvent) => {
-    triggered ??= left.find((point) => point.triggers(event));
+    triggered ??= remaining.find((point) => point.triggers(event));
     if (triggered) barque.kill();
   };
   const barque: Barque =
     command === 'apply' ? operator.start('apply', { onEvent }) : operator.startInWorkspace('resume', { onEvent });
   const ended = await barque.ended;
-  assert.ok(triggered, `it ended before ${left.map((point) => point.when).join(' and ')}\n${lastWords(ended)}`);
+  assert.ok(triggered, `it ended before ${remaining.map((point) => point.when).join(' and ')}\n${lastWords(ended)}`);
   assert.equal(ended.status, null, 'it was to be killed');
   return triggered;
 }
@@ -98,25 +106,25 @@ export async function killedBy(
 /** What identifies a cluster, as far as it exists: each value by its name. */
 type Identity = Readonly<Record<string, string>>;
 
-const described = (identity: Identity = {}): string =>
+const formatIdentity = (identity: Identity = {}): string =>
   Object.keys(identity).length === 0 ? 'nothing existed yet' : `existed: ${Object.keys(identity).join(', ')}`;
 
-async function identityOf({ lab }: Stage, { nodes, topology }: Cluster): Promise<Identity> {
+async function readIdentity({ lab }: Stage, { nodes, topology }: Cluster): Promise<Identity> {
   const masters = nodes.filter((node) => node.role === 'master').map((node) => node.name);
   const etcd = `${etcdctl(topology, 'endpoint', 'status', '-w', 'json')} 2>/dev/null | grep -o '"cluster_id":[0-9]*'`;
   const kubectl = '/opt/barque/bin/kubectl --kubeconfig /etc/kubernetes/admin.conf --request-timeout=5s';
-  const questions = [
+  const queries = [
     ...masters.map((node) => ['authority', node, 'sha256sum </etc/kubernetes/pki/ca.crt'] as const),
     ...masters.map((node) => ["etcd's cluster", node, etcd] as const),
     ...masters.map(
       (node) => ['kube-system', node, `${kubectl} get namespace kube-system -o 'jsonpath={.metadata.uid}'`] as const,
     ),
   ];
-  const answers = await Promise.all(
-    questions.map(async ([what, node, command]) => {
-      const answer = await onNode(lab, node, `{ ${command}; } 2>/dev/null || :`);
-      return [`${what} on ${node}`, answer.trim()] as const;
+  const results = await Promise.all(
+    queries.map(async ([what, node, command]) => {
+      const output = await onNode(lab, node, `{ ${command}; } 2>/dev/null || :`);
+      return [`${what} on ${node}`, output.trim()] as const;
     }),
   );
-  return Object.fromEntries(answers.filter(([, answer]) => answer !== ''));
+  return Object.fromEntries(results.filter(([, output]) => output !== ''));
 }

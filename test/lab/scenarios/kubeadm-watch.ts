@@ -19,47 +19,47 @@ export interface KubeadmWatch {
 }
 
 const pauseMs = 100;
-/** After so many looks a process does not become another program any more. */
-const settledAfter = 10;
+/** After this many polls, a process is assumed not to exec kubeadm any more. */
+const maxPolls = 10;
 
 /**
  * Watches all nodes for running kubeadm processes (`init` or `join`), ten times a second. This machine sees the processes of all
  * nodes, so the nodes are not involved.
  */
 export function watchKubeadm(lab: Lab): KubeadmWatch {
-  const sightings = new Map<number, Sighting>();
-  /** How often each process was looked at. To read all of them each time takes a fifth of a processor. */
-  let looks = new Map<string, number>();
-  const end = new AbortController();
-  const look = async () => {
+  const processes = new Map<number, Sighting>();
+  /** How often each process was polled. Reading all of them every time would take a fifth of a CPU. */
+  let pollCounts = new Map<string, number>();
+  const stopping = new AbortController();
+  const poll = async () => {
     const now = performance.now();
     const pids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name));
-    looks = new Map(pids.map((pid) => [pid, (looks.get(pid) ?? 0) + 1]));
-    const unsettled = pids.filter((pid) => sightings.has(Number(pid)) || (looks.get(pid) ?? 0) <= settledAfter);
-    for (const found of await kubeadms(lab, unsettled)) {
-      const before = sightings.get(found.pid);
-      sightings.set(found.pid, { ...found, from: before?.from ?? now, to: now });
+    pollCounts = new Map(pids.map((pid) => [pid, (pollCounts.get(pid) ?? 0) + 1]));
+    const candidates = pids.filter((pid) => processes.has(Number(pid)) || (pollCounts.get(pid) ?? 0) <= maxPolls);
+    for (const found of await findKubeadmProcesses(lab, candidates)) {
+      const before = processes.get(found.pid);
+      processes.set(found.pid, { ...found, from: before?.from ?? now, to: now });
     }
   };
   const watching = (async () => {
-    while (!end.signal.aborted) {
-      await look();
-      await sleep(pauseMs, undefined, { signal: end.signal }).catch(() => undefined);
+    while (!stopping.signal.aborted) {
+      await poll();
+      await sleep(pauseMs, undefined, { signal: stopping.signal }).catch(() => undefined);
     }
   })();
   return {
-    seen: () => [...sightings.values()],
+    seen: () => [...processes.values()],
     stop: async () => {
-      end.abort();
+      stopping.abort();
       await watching;
     },
   };
 }
 
 /** Pairs of processes that ran at the same time although only one may: on the same node, or two inits anywhere. */
-export function overlaps(sightings: readonly Sighting[]): string[] {
-  return sightings.flatMap((a, i) =>
-    sightings
+export function overlaps(processes: readonly Sighting[]): string[] {
+  return processes.flatMap((a, i) =>
+    processes
       .slice(i + 1)
       .filter((b) => a.from <= b.to && b.from <= a.to)
       .filter((b) => a.node === b.node || (a.verb === 'init' && b.verb === 'init'))
@@ -67,15 +67,15 @@ export function overlaps(sightings: readonly Sighting[]): string[] {
   );
 }
 
-async function kubeadms(lab: Lab, pids: readonly string[]): Promise<Pick<Sighting, 'node' | 'pid' | 'verb'>[]> {
-  const looks = await Promise.all(pids.map(async (pid) => kubeadm(lab, pid)));
-  const found = looks.filter((one) => one !== undefined);
+async function findKubeadmProcesses(lab: Lab, pids: readonly string[]): Promise<Pick<Sighting, 'node' | 'pid' | 'verb'>[]> {
+  const pollCounts = await Promise.all(pids.map(async (pid) => readKubeadmProcess(lab, pid)));
+  const found = pollCounts.filter((one) => one !== undefined);
   // Between fork and exec a child process still looks like its parent.
-  const own = new Set(found.map((one) => one.pid));
-  return found.filter((one) => !own.has(one.parent));
+  const kubeadmPids = new Set(found.map((one) => one.pid));
+  return found.filter((one) => !kubeadmPids.has(one.parent));
 }
 
-async function kubeadm(lab: Lab, pid: string) {
+async function readKubeadmProcess(lab: Lab, pid: string) {
   const read = (name: string) => readFile(`/proc/${pid}/${name}`, 'utf8').catch(() => '');
   if ((await read('comm')).trim() !== 'kubeadm') return undefined;
   const [argv, cgroup, stat] = await Promise.all([read('cmdline'), read('cgroup'), read('stat')]);

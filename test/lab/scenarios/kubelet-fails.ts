@@ -7,7 +7,7 @@ import type { Scenario } from './stage.ts';
 /** A file on the host that prevents the kubelet from starting; kubeadm only notices that it does not answer. */
 const dropIn = '/etc/systemd/system/kubelet.service.d/90-left-behind.conf';
 const flag = '--no-such-flag';
-const leave = `mkdir -p ${dropIn.slice(0, dropIn.lastIndexOf('/'))} &&
+const writeDropIn = `mkdir -p ${dropIn.slice(0, dropIn.lastIndexOf('/'))} &&
 printf '[Service]\\nExecStart=\\nExecStart=/opt/barque/bin/kubelet ${flag}\\n' >${dropIn} && systemctl daemon-reload`;
 
 /**
@@ -22,19 +22,19 @@ export const kubeletFails: Scenario = {
     const { lab, step, say } = stage;
     const cluster = await prepare(stage);
     const { operator } = cluster;
-    await step('a drop-in on m3 gives the kubelet an unknown flag', () => onNode(lab, 'm3', leave));
-    await step('apply: a problem of m3 that says why', async () => {
+    await step('a drop-in on m3 gives the kubelet an unknown flag', () => onNode(lab, 'm3', writeDropIn));
+    await step("apply fails with a problem on m3 that quotes the kubelet's log", async () => {
       const { status, problems, seconds } = await operator.run('apply');
       assert.notEqual(status, 0);
       assert.deepEqual(
         problems.map(({ code, host }) => [code, host]),
         [['command.failed', 'm3']],
       );
-      const said = problems[0]?.evidence?.find((line) => line.includes(flag));
-      assert.ok(said !== undefined, `no line of ${JSON.stringify(problems[0]?.evidence)} says ${flag}`);
-      say(`        after ${seconds.toFixed(0)} s: ${said}`);
+      const evidenceLine = problems[0]?.evidence?.find((line) => line.includes(flag));
+      assert.ok(evidenceLine !== undefined, `no line of ${JSON.stringify(problems[0]?.evidence)} says ${flag}`);
+      say(`        after ${seconds.toFixed(0)} s: ${evidenceLine}`);
     });
-    await step('resumed without it', async () => {
+    await step('resume succeeds after the drop-in is removed', async () => {
       await onNode(lab, 'm3', `rm ${dropIn} && systemctl daemon-reload`);
       await succeeded(operator.startInWorkspace('resume').ended);
     });

@@ -11,10 +11,10 @@ const values = { count: 1400, bytes: 1_450_000 };
 
 /** Makes a process print its peak memory when it ends. */
 const preload = `data:text/javascript,${encodeURIComponent("process.on('exit', () => console.error(`maxRSS ${process.resourceUsage().maxRSS}`))")}`;
-const figures = ({ seconds, stderr }: Ended): string =>
+const formatUsage = ({ seconds, stderr }: Ended): string =>
   `${seconds.toFixed(0)} s, peak memory ${(Number(/maxRSS (\d+)/.exec(stderr)?.[1]) / 1024).toFixed(0)} MiB`;
 
-/** Backup and restore of a database that is larger than Barque's memory should ever be. */
+/** Backs up and restores a database that is too large for Barque to hold in memory. */
 export const largeBackup: Scenario = {
   name: 'large-backup',
   shows: 'backup and restore of a database of 2 GB on one master, with time and peak memory',
@@ -37,15 +37,15 @@ export const largeBackup: Scenario = {
     const [backup] = await listBackups({ dir: operator.workspace });
     assert.ok(backup?.tested === true && backup.snapshot.size > 2e9, JSON.stringify(backup?.snapshot));
     say(
-      `        backup of ${(backup.snapshot.size / 1e9).toFixed(2)} GB, with its test restore and read back: ${figures(saved)}`,
+      `        backup of ${(backup.snapshot.size / 1e9).toFixed(2)} GB, with its test restore and read back: ${formatUsage(saved)}`,
     );
 
     await on(etcd('del', '--prefix', '/large/'));
-    const restoring = ['restore', backup.name, '--confirm', 'lab', '--skip-backup'];
+    const restoreArgs = ['restore', backup.name, '--confirm', 'lab', '--skip-backup'];
     const restored = await step('the values are deleted; barque restore', () =>
-      succeeded(operator.operate(restoring, { preload }).ended),
+      succeeded(operator.operate(restoreArgs, { preload }).ended),
     );
-    say(`        restore, without a backup before it: ${figures(restored)}`);
+    say(`        restore, without a backup before it: ${formatUsage(restored)}`);
     await check('all values are back, and no snapshot is left on the master', async () => {
       assert.match(
         await on(etcd('get', '--prefix', '/large/', '--count-only', '-w', 'fields')),

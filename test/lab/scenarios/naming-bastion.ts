@@ -1,5 +1,5 @@
-// A program: the bastion of test/fixtures before the lab's nodes. Its arguments say what becomes of terminals, and the code to ask for. Prints
-// its port, and when its input ends what it has counted.
+// Runs the bastion of test/fixtures in front of the lab's nodes. Arguments: how it handles terminal requests, and the one-time code.
+// Prints its port at the start, and its login counts when stdin closes.
 import { text } from 'node:stream/consumers';
 import { z } from 'zod';
 import { namingBastion } from '../../fixtures/naming-bastion.ts';

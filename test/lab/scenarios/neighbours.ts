@@ -9,15 +9,15 @@ import { prepare, succeeded } from './deploy.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 
-const asked = z.object({
+const pageStats = z.object({
   url: z.string(),
   asked: z.number(),
   failed: z.array(z.object({ at: z.number().describe('milliseconds since the epoch'), why: z.string() })),
 });
-/** A page, how often it was asked, and when it did not answer. */
-export type Asked = z.infer<typeof asked>;
+/** A URL, the number of requests to it (`asked`), and the failed ones. */
+export type Asked = z.infer<typeof pageStats>;
 
-/** What runs on the hosts already goes on through all that Barque does there. */
+/** Services that already run on the hosts must stay available during every operation. */
 export const neighbours: Scenario = {
   name: 'neighbours',
   shows: "Docker with a container, a web server and a registry on the cluster's hosts have no downtime from apply to reset",
@@ -27,11 +27,12 @@ export const neighbours: Scenario = {
     const cluster = await prepare(stage, { workers: 2 });
     const { operator, nodes } = cluster;
     const shared = nodes.filter(({ name }) => name === 'm2' || name === 'w2');
-    await step('two hosts serve something already', () => Promise.all(shared.map((node) => installServices(stage, node))));
-    const before = await startedOn(stage, shared);
-    const serve = <T>(what: string, work: () => Promise<T>) => step(what, () => withoutGap(stage, shared, work));
+    await step('install other services on two hosts', () => Promise.all(shared.map((node) => installServices(stage, node))));
+    const before = await readStartTimes(stage, shared);
+    const stepWithoutDowntime = <T>(title: string, work: () => Promise<T>) =>
+      step(title, () => assertNoDowntime(stage, shared, work));
 
-    await serve('apply, which fails because a directory of m2 cannot be written', async () => {
+    await stepWithoutDowntime('apply, which fails because a directory of m2 cannot be written', async () => {
       await onNode(lab, 'm2', 'mkdir /etc/etcd && mount -t tmpfs -o ro none /etc/etcd');
       const { status, events } = await operator.run('apply');
       assert.equal(status, 1);
@@ -40,22 +41,22 @@ export const neighbours: Scenario = {
       );
       await onNode(lab, 'm2', 'umount /etc/etcd && rmdir /etc/etcd');
     });
-    await serve('apply, killed when a master joins', async () => {
+    await stepWithoutDowntime('apply, killed when a master joins', async () => {
       const running = operator.start('apply', {
         onEvent: (event) => event.type === 'step-started' && event.step === 'join/m2' && running.kill(),
       });
       assert.equal((await running.ended).status, null, 'it was to be killed');
     });
-    await serve('resume', () => succeeded(operator.startInWorkspace('resume').ended));
+    await stepWithoutDowntime('resume', () => succeeded(operator.startInWorkspace('resume').ended));
     await proveFromOutside(stage, cluster);
     await stage.check("the standard socket of containerd is still Docker's", async () => {
       assert.equal(await onNode(lab, 'm2', 'ctr namespaces list --quiet'), 'moby\n');
     });
-    await serve('w2 leaves', () => succeeded(operator.operate(['node', 'remove', 'w2']).ended));
+    await stepWithoutDowntime('remove w2', () => succeeded(operator.operate(['node', 'remove', 'w2']).ended));
     await operator.writeSpec(labSpec(nodes.filter(({ name }) => name !== 'w2')));
-    await serve('reset', () => succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
+    await stepWithoutDowntime('reset', () => succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended));
     await stage.check('nothing was restarted', async () => {
-      assert.deepEqual(await startedOn(stage, shared), before);
+      assert.deepEqual(await readStartTimes(stage, shared), before);
     });
   },
 };
@@ -73,7 +74,7 @@ async function installServices(stage: Stage, node: LabNode): Promise<void> {
 }
 
 /** When the container and the services were started. */
-const startedOn = ({ lab }: Stage, nodes: readonly LabNode[]): Promise<string[]> =>
+const readStartTimes = ({ lab }: Stage, nodes: readonly LabNode[]): Promise<string[]> =>
   Promise.all(
     nodes.map(({ name }) =>
       onNode(
@@ -84,8 +85,8 @@ const startedOn = ({ lab }: Stage, nodes: readonly LabNode[]): Promise<string[]>
     ),
   );
 
-/** Asks every page every 100 ms while work goes on. Each must answer each time. */
-async function withoutGap<T>({ lab, say }: Stage, nodes: readonly LabNode[], work: () => Promise<T>): Promise<T> {
+/** Requests every page every 100 ms while `work` runs. No request may fail. */
+async function assertNoDowntime<T>({ lab, say }: Stage, nodes: readonly LabNode[], work: () => Promise<T>): Promise<T> {
   const pages = nodes.flatMap(({ addresses: [address = ''] }) => [
     `http://${address}:${ports.container}/busybox`,
     `http://${address}:${ports.web}/`,
@@ -94,18 +95,18 @@ async function withoutGap<T>({ lab, say }: Stage, nodes: readonly LabNode[], wor
   const client = join(import.meta.dirname, 'page-client.ts');
   const [file, ...args] = argvInLab(lab, [process.execPath, '--import', 'tsx', client, ...pages]);
   const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'inherit'] });
-  const printed = text(child.stdout);
+  const output = text(child.stdout);
   const result = await work().finally(() => child.stdin.end());
-  const all = (await printed)
+  const all = (await output)
     .trim()
     .split('\n')
-    .map((line) => asked.parse(JSON.parse(line)));
+    .map((line) => pageStats.parse(JSON.parse(line)));
   say(`        ${all.reduce((sum, page) => sum + page.asked, 0)} requests`);
-  const silent = all.flatMap(({ url, asked: times, failed }) =>
+  const failures = all.flatMap(({ url, asked: times, failed }) =>
     failed.length > 0
-      ? [`${url}: ${failed.length} of ${times} failed: ${[...new Set(failed.map(({ why }) => why))].join(', ')}`]
+      ? [`${url}: ${failed.length} of ${times} failed: ${[...new Set(failed.map(({ why: reason }) => reason))].join(', ')}`]
       : [],
   );
-  assert.deepEqual(silent, []);
+  assert.deepEqual(failures, []);
   return result;
 }

@@ -8,10 +8,10 @@ import { proveFromOutside } from './proofs.ts';
 import type { Scenario } from './stage.ts';
 import { until } from './until.ts';
 
-/** How long the first master is cut off, in seconds: Kubernetes gives a node up that has not reported for 50 s. */
-const cutFor = 70;
+/** How long the first master is isolated. Kubernetes marks a node NotReady after 50 s without a heartbeat. */
+const isolationSeconds = 70;
 
-/** Masters without a common address: each worker has a load balancer of its own. */
+/** An endpoint without a VIP: each worker has its own load balancer. */
 export const nodeLocal: Scenario = {
   name: 'node-local',
   shows:
@@ -26,29 +26,38 @@ export const nodeLocal: Scenario = {
     const worker = cluster.nodes.find(({ role }) => role === 'worker');
     assert.ok(first && second && worker);
     await step('the load balancer on the worker reaches the API', async () => {
-      const asked = '/opt/barque/bin/kubectl --kubeconfig /etc/kubernetes/kubelet.conf --server https://127.0.0.1:6443';
-      assert.equal(await onNode(lab, worker.name, `${asked} get --raw /readyz`), 'ok');
+      const localKubectl = '/opt/barque/bin/kubectl --kubeconfig /etc/kubernetes/kubelet.conf --server https://127.0.0.1:6443';
+      assert.equal(await onNode(lab, worker.name, `${localKubectl} get --raw /readyz`), 'ok');
     });
-    await step("the worker's kubelet asks its own load balancer", async () => {
+    await step("the worker's kubelet connects through its local load balancer", async () => {
       const sockets = await onNode(lab, worker.name, 'ss --tcp --numeric --processes state established');
       assert.match(sockets, /127\.0\.0\.1:6443 .*kubelet/);
     });
-    await step(`the first master is cut off for ${cutFor} s: the other nodes stay Ready`, async () => {
-      const there = ['--server', `https://${second.addresses[0]}:6443`];
-      const reported = async () =>
+    await step(`the first master is cut off for ${isolationSeconds} s: the other nodes stay Ready`, async () => {
+      const viaSecondMaster = ['--server', `https://${second.addresses[0]}:6443`];
+      const readLeaseRenewal = async () =>
         Date.parse(
-          await kubectl([...there, 'get', 'lease', worker.name, '-n', 'kube-node-lease', '-o', 'jsonpath={.spec.renewTime}']),
+          await kubectl([
+            ...viaSecondMaster,
+            'get',
+            'lease',
+            worker.name,
+            '-n',
+            'kube-node-lease',
+            '-o',
+            'jsonpath={.spec.renewTime}',
+          ]),
         );
       await cut(lab, first.name);
-      const [begun, gaps] = [Date.now(), [0]];
-      for (let last = await reported(); Date.now() < begun + cutFor * 1000;) {
+      const [startedAt, gaps] = [Date.now(), [0]];
+      for (let last = await readLeaseRenewal(); Date.now() < startedAt + isolationSeconds * 1000;) {
         await sleep(1000, undefined, { signal });
-        const now = await reported();
+        const now = await readLeaseRenewal();
         gaps.push(now - last);
         last = now;
       }
       say(`        the worker reported every 10 s, and after ${(Math.max(...gaps) / 1000).toFixed(1)} s at most`);
-      const ready = (await getObjects(kubectl, 'nodes', ...there)).filter(isReady).map(({ metadata }) => metadata.name);
+      const ready = (await getObjects(kubectl, 'nodes', ...viaSecondMaster)).filter(isReady).map(({ metadata }) => metadata.name);
       assert.deepEqual(ready.sort(), cluster.nodes.flatMap(({ name }) => (name === first.name ? [] : [name])).sort());
       await mend(lab, first.name);
       await until(

@@ -15,7 +15,7 @@ import { whileWriting } from './while-writing.ts';
 
 /** The last commit without a record of the nodes' identities. */
 const commit = releases.first;
-/** A version that it knew, in conda-forge's build. */
+/** A Kubernetes version that this commit supports, in conda-forge's build. */
 const version = condaForgePath[3];
 
 const needs = { lacks: async () => (await lacksCommit(commit)) ?? lacksConda(), isCached: hasKits(version) };
@@ -26,7 +26,7 @@ const withEtcd = (etcd: 'external' | 'stacked'): Scenario => ({
   minutes: 30,
   expectedSeconds: 460,
   ...needs,
-  run: async (stage) => takeOver(stage, etcd, await builtAt(stage, commit)),
+  run: async (stage) => manageOldCluster(stage, etcd, await builtAt(stage, commit)),
 });
 
 /** Workspaces and hosts of an earlier version continue to work without any change. */
@@ -38,13 +38,13 @@ export const oldRelease: Scenario = {
   ...oneAfterAnother([withEtcd('external'), withEtcd('stacked')]),
 };
 
-async function takeOver(stage: Stage, etcd: 'external' | 'stacked', earlier: string): Promise<void> {
+async function manageOldCluster(stage: Stage, etcd: 'external' | 'stacked', oldProgram: string): Promise<void> {
   const { lab, step, check, signal } = stage;
   const cluster = await prepare(stage, { etcd, version });
   const { operator } = cluster;
-  await step(`${etcd} etcd, deployed by ${commit}`, () => succeeded(operator.run('apply', { program: earlier })));
+  await step(`${etcd} etcd, deployed by ${commit}`, () => succeeded(operator.run('apply', { program: oldProgram })));
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
-  const baseline = await step('a sentinel', () => putSentinel(stage, cluster, kubectl));
+  const baseline = await step('create a sentinel object', () => putSentinel(stage, cluster, kubectl));
   const checkUnchanged = async () => {
     assert.deepEqual(stateChanges(baseline, await readClusterState(lab, [...baseline.keys()])), []);
   };
@@ -58,8 +58,8 @@ async function takeOver(stage: Stage, etcd: 'external' | 'stacked', earlier: str
     await succeeded(operator.startInWorkspace('verify').ended);
     await checkUnchanged();
   });
-  for (const time of ['first', 'second'])
-    await check(`applied by this one, the ${time} time: no step changes anything`, async () => {
+  for (const ordinal of ['first', 'second'])
+    await check(`the ${ordinal} apply by this checkout changes nothing`, async () => {
       assert.deepEqual(changedSteps(await succeeded(operator.run('apply'))), []);
       await checkUnchanged();
     });

@@ -12,10 +12,10 @@ import { prepare } from './deploy.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
 
-/** The most that many bastions take in one file. */
-const largest = 400 * 1024 ** 2;
+/** A common file size limit of bastions. */
+const maxFileBytes = 400 * 1024 ** 2;
 
-/** What somebody does whose bastion forwards nothing and takes only files. */
+/** Deploys from the first master, for a bastion that allows file uploads but no forwarding. */
 export const onSite: Scenario = {
   name: 'on-site',
   shows:
@@ -31,7 +31,7 @@ export const onSite: Scenario = {
     const site = join(folder, 'site');
     await mkdir(site);
 
-    await step('one executable, a bundle in parts of at most 400 MB, a spec and the secrets', async () => {
+    await step('prepare one executable, a bundle in parts of at most 400 MB, a spec and the secrets', async () => {
       await cp(await buildExecutable(join(folder, 'built'), process.execPath), join(site, 'barque'));
       const split = ['bundle', 'split', operator.bundle, '--size', '400M', '-o', join(site, 'site.barque')];
       await promisify(execFile)(join(site, 'barque'), split, { signal });
@@ -42,14 +42,14 @@ export const onSite: Scenario = {
       await writeFile(join(site, 'cluster.yaml'), saved.text);
       await writeFile(join(site, 'secrets.json'), JSON.stringify({ ssh: password, sudo: password }), { mode: 0o600 });
       const sizes = await Promise.all((await readdir(site)).map(async (name) => (await stat(join(site, name))).size));
-      assert.ok(Math.max(...sizes) <= largest, `a file has ${Math.max(...sizes)} bytes`);
+      assert.ok(Math.max(...sizes) <= maxFileBytes, `a file has ${Math.max(...sizes)} bytes`);
       say(`        ${sizes.length} files, ${Math.round(sizes.reduce((sum, size) => sum + size) / 1e6)} MB`);
     });
     await copyTo(stage, first, site);
 
-    const straight = (verb: 'add' | 'delete') =>
+    const prohibitDirectRoutes = (verb: 'add' | 'delete') =>
       Promise.all(others.map(({ addresses: [address] }) => inLab(lab, ['ip', 'route', verb, 'prohibit', `${address ?? ''}/32`])));
-    await straight('add');
+    await prohibitDirectRoutes('add');
     try {
       const seconds = await step('the first master deploys all nodes', async () => {
         const from = performance.now();
@@ -60,7 +60,7 @@ export const onSite: Scenario = {
       });
       say(`        deployed in ${seconds.toFixed(0)} s`);
     } finally {
-      await straight('delete');
+      await prohibitDirectRoutes('delete');
     }
     await mkdir(dirname(operator.adminConf), { recursive: true });
     await writeFile(operator.adminConf, await onNode(lab, first.name, 'cat /root/site/lab.barque/exports/admin.conf'), {

@@ -7,7 +7,7 @@ import type { Stage } from './stage.ts';
 
 export type Spec = ReturnType<typeof labSpec>;
 
-/** An operator with a spec, a bundle, secrets and a workspace. */
+/** Runs barque commands as an operator would, with a spec, a bundle, secrets and a workspace. */
 export interface Operator {
   readonly directory: string;
   readonly specFile: string;
@@ -17,11 +17,11 @@ export interface Operator {
   readonly bundle: string;
   readonly secrets: string;
   readonly writeSpec: (spec: Spec) => Promise<void>;
-  /** The arguments of `apply` and `plan` with the spec and the bundle. */
+  /** Starts `apply` or `plan` with the spec and the bundle. */
   readonly start: (command: 'apply' | 'plan', options?: BarqueOptions) => Barque;
   readonly run: (command: 'apply' | 'plan', options?: BarqueOptions) => Promise<Ended>;
-  /** `barque WORDS -w WORKSPACE`. */
-  readonly operate: (words: readonly string[], options?: BarqueOptions) => Barque;
+  /** Starts `barque ARGS -w WORKSPACE`. */
+  readonly operate: (args: readonly string[], options?: BarqueOptions) => Barque;
   readonly startInWorkspace: (command: 'resume' | 'verify', options?: BarqueOptions) => Barque;
   /** The same operator with some of these changed. */
   readonly with: (other: { bundle?: string; secrets?: string; workspace?: string }) => Operator;
@@ -44,7 +44,7 @@ export async function newOperator(stage: Stage, version: string, spec: Spec): Pr
 
 type OperatorFiles = Pick<Operator, 'directory' | 'workspace' | 'bundle' | 'secrets'>;
 
-/** An operator with these files, whose commands end with this stage. */
+/** Creates an operator for these files. Its commands are aborted with the stage. */
 export function operatorOf(stage: Pick<Stage, 'lab' | 'signal'>, files: OperatorFiles): Operator {
   const { lab, signal } = stage;
   const { directory, workspace, bundle: path, secrets } = files;
@@ -57,7 +57,7 @@ export function operatorOf(stage: Pick<Stage, 'lab' | 'signal'>, files: Operator
     writeSpec: (spec) => writeFile(specFile, dump(spec, { lineWidth: 130, noRefs: true })),
     start: (command, options) => startBarque(lab, [command, '-f', specFile, '-b', path, ...access], { signal, ...options }),
     run: (command, options) => operator.start(command, options).ended,
-    operate: (words, options) => startBarque(lab, [...words, ...access], { signal, ...options }),
+    operate: (args, options) => startBarque(lab, [...args, ...access], { signal, ...options }),
     startInWorkspace: (command, options) => operator.operate([command], options),
     with: (other) => operatorOf(stage, { ...files, ...other }),
   };

@@ -21,7 +21,7 @@ export const ownNetwork: Scenario = {
   minutes: 20,
   run: async (stage) => {
     const cluster = await prepare(stage);
-    await refusesMisspeltField(stage, cluster);
+    await checkMisspeltFieldRefused(stage, cluster);
     const operator = await withOwnNetwork(stage, cluster, labSpec(cluster.nodes));
     const ended = await stage.step('apply with the corrected manifest', () => succeeded(operator.run('apply')));
     assert.ok(changedSteps(ended).includes('network-manifest/m1'), changedSteps(ended).join(', '));
@@ -31,7 +31,7 @@ export const ownNetwork: Scenario = {
 };
 
 /** Manifests are applied without kubectl's validation. This shows that the API server still refuses what it does not know. */
-async function refusesMisspeltField(stage: Stage, cluster: Cluster): Promise<void> {
+async function checkMisspeltFieldRefused(stage: Stage, cluster: Cluster): Promise<void> {
   await stage.step('a misspelt field in the manifest is refused, and named', async () => {
     const misspelt = (text: string) => text.replace('hostNetwork:', 'hostNetwrok:');
     const operator = await withOwnNetwork(stage, cluster, labSpec(cluster.nodes), misspelt);
@@ -41,7 +41,7 @@ async function refusesMisspeltField(stage: Stage, cluster: Cluster): Promise<voi
   });
 }
 
-/** Writes the spec with such a pod network. The operator that is returned has a bundle with its manifest. */
+/** Writes a spec whose CNI plugin is a custom manifest, and returns an operator whose bundle contains that manifest. */
 export async function withOwnNetwork(
   stage: Stage,
   { operator, version }: Cluster,
@@ -60,13 +60,13 @@ export async function withOwnNetwork(
 }
 
 function manifestFor(bundle: BundleManifest, endpoint: ClusterSpec['endpoint']): string {
-  const imageOf = (repository: string): string => {
+  const imageName = (repository: string): string => {
     const found = findImage(bundle, repository);
     if (found === undefined) throw new Error(`the bundle has no ${repository}`);
     return found.name;
   };
   return flannelManifest({ podSubnet: '10.244.0.0/16', endpoint }, 'vxlan', {
-    flannel: imageOf('ghcr.io/flannel-io/flannel'),
-    plugin: imageOf('ghcr.io/flannel-io/flannel-cni-plugin'),
+    flannel: imageName('ghcr.io/flannel-io/flannel'),
+    plugin: imageName('ghcr.io/flannel-io/flannel-cni-plugin'),
   });
 }

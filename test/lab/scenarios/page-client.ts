@@ -1,12 +1,12 @@
-// Asks pages every 100 ms, each on a new connection. Usage: page-client.ts URL...; when its input ends, it prints one line of JSON for each
-// page: `RegistryRequest`.
+// Requests URLs every 100 ms, each on a new connection. Usage: page-client.ts URL...
+// When stdin closes, prints one line of JSON with the counts for each URL.
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Asked } from './neighbours.ts';
 
 const pages = process.argv.slice(2).map((url): Asked => ({ url, asked: 0, failed: [] }));
 const periodMs = 100;
 
-async function ask({ url }: Asked): Promise<string | undefined> {
+async function request({ url }: Asked): Promise<string | undefined> {
   try {
     const { status } = await fetch(url, { headers: { connection: 'close' }, signal: AbortSignal.timeout(3000) });
     // a registry wants a login
@@ -24,11 +24,11 @@ while (!ended.signal.aborted) {
   for (const page of pages) {
     const at = Date.now();
     page.asked++;
-    const answered = ask(page).then((why) => {
-      if (why !== undefined) page.failed.push({ at, why });
-      open.delete(answered);
+    const pending = request(page).then((failure) => {
+      if (failure !== undefined) page.failed.push({ at, why: failure });
+      open.delete(pending);
     });
-    open.add(answered);
+    open.add(pending);
   }
   await sleep(periodMs);
 }

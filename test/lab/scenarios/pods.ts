@@ -61,8 +61,8 @@ export async function provePods(
       90,
       async () => {
         const found = (await getObjects(kubectl, 'pods', '-n', namespace)).filter(isReady);
-        const places = found.map((pod) => pod.spec?.nodeName).sort();
-        return places.join() === [...nodes].sort().join() ? found : undefined;
+        const podNodes = found.map((pod) => pod.spec?.nodeName).sort();
+        return podNodes.join() === [...nodes].sort().join() ? found : undefined;
       },
       signal,
     );
@@ -71,24 +71,24 @@ export async function provePods(
     const fetches = pods.map(({ status }) => `busybox timeout 3 wget -q -O - http://${status?.podIP ?? ''}:8080/`).join(' && ');
     const expected = pods.map(({ spec }) => spec?.nodeName);
     for (const { metadata, spec } of pods) {
-      const answers = await inNamespace('exec', metadata.name, '--', 'sh', '-c', fetches);
-      assert.deepEqual(answers.trim().split('\n'), expected, `what the pod on ${spec?.nodeName ?? '?'} was answered`);
+      const responses = await inNamespace('exec', metadata.name, '--', 'sh', '-c', fetches);
+      assert.deepEqual(responses.trim().split('\n'), expected, `responses to the pod on ${spec?.nodeName ?? '?'}`);
     }
   });
-  // as an API server asks a webhook, and as a NodePort passes a request on
+  // the path that an API server uses to call a webhook, and a NodePort to forward a request
   await step('each host reaches every pod', async () => {
     const connects = pods.map(({ status }) => `timeout 3 bash -c ': </dev/tcp/${status?.podIP ?? ''}/8080'`).join(' && ');
     await Promise.all(nodes.map((name) => onNode(lab, name, connects, { signal })));
   });
   await step('DNS and a service answer in every pod', async () => {
-    const ask =
+    const lookupCommand =
       'nslookup kubernetes.default.svc.cluster.local && busybox timeout 3 wget -q -O - http://page.outside.svc.cluster.local:8080/';
     for (const { metadata } of pods) {
       // a node refuses connections to a service until its kube-proxy knows the service's pods
-      const asked = () => inNamespace('exec', metadata.name, '--', 'sh', '-c', ask);
-      const answer = await until(`DNS and a service answer in ${metadata.name}`, 30, asked, signal);
-      assert.match(answer, /Address[ :1]+10\.96\.0\.1\b/);
-      assert.ok(nodes.includes(answer.trim().split('\n').at(-1) ?? ''), answer);
+      const lookup = () => inNamespace('exec', metadata.name, '--', 'sh', '-c', lookupCommand);
+      const output = await until(`DNS and a service answer in ${metadata.name}`, 30, lookup, signal);
+      assert.match(output, /Address[ :1]+10\.96\.0\.1\b/);
+      assert.ok(nodes.includes(output.trim().split('\n').at(-1) ?? ''), output);
     }
   });
   await kubectl(['delete', 'namespace', namespace, '--timeout=60s']);

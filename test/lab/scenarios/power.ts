@@ -6,9 +6,8 @@ import { succeeded } from './deploy.ts';
 import type { Kubectl } from './kubectl.ts';
 import { proveFromOutside } from './proofs.ts';
 
-import { type ClusterInUse, startUsing } from './in-use/cluster-in-use.ts';
+import { type ClusterInUse, lostWrites, startUsing } from './in-use/cluster-in-use.ts';
 import { everyProcess, type ClusterState, stateChanges, readClusterState } from './in-use/cluster-state.ts';
-import { lostWrites } from './in-use/lost-writes.ts';
 import { onStandardCluster, type SharingScenario } from './shared-cluster.ts';
 import { until } from './until.ts';
 
@@ -18,12 +17,12 @@ export interface Order {
   readonly starts: readonly (readonly [node: string, seconds: number])[];
 }
 
-const inTurn = (nodes: readonly string[], seconds: number): Order['starts'] =>
+const staggered = (nodes: readonly string[], seconds: number): Order['starts'] =>
   nodes.map((node, i) => [node, i === 0 ? 0 : seconds] as const);
 
 export const orders: readonly Order[] = [
-  { title: 'all at once', starts: inTurn(['m1', 'm2', 'm3', 'w1'], 0) },
-  { title: 'the last master first, the others 20 s apart', starts: inTurn(['m3', 'm1', 'w1', 'm2'], 20) },
+  { title: 'all at once', starts: staggered(['m1', 'm2', 'm3', 'w1'], 0) },
+  { title: 'the last master first, the others 20 s apart', starts: staggered(['m3', 'm1', 'w1', 'm2'], 20) },
   {
     title: 'the worker first, the masters a minute later, 20 s apart',
     starts: [
@@ -42,29 +41,29 @@ export const orders: readonly Order[] = [
       ['m1', 120],
     ],
   },
-  { title: 'the other way round, 30 s apart', starts: inTurn(['w1', 'm3', 'm2', 'm1'], 30) },
+  { title: 'the other way round, 30 s apart', starts: staggered(['w1', 'm3', 'm2', 'm1'], 30) },
 ];
 
 /** The time limit until all nodes are Ready, in seconds after the last start. */
 const timeoutSeconds = 300;
 
-const inOrders = (some: readonly Order[]) =>
+const withBootOrders = (bootOrders: readonly Order[]) =>
   onStandardCluster('external', 'changed', async (stage, cluster) => {
     const inUse = await startUsing(stage, cluster);
     try {
-      for (const order of some) await stage.check(order.title, () => comesBack(inUse, order));
+      for (const order of bootOrders) await stage.check(order.title, () => comesBack(inUse, order));
     } finally {
       await inUse.close();
     }
     await proveFromOutside(stage, cluster);
   });
 
-const part = (name: string, some: readonly Order[]): SharingScenario => ({
+const part = (name: string, bootOrders: readonly Order[]): SharingScenario => ({
   name: `power/${name}`,
-  shows: some.map(({ title }) => title).join('; '),
+  shows: bootOrders.map(({ title }) => title).join('; '),
   minutes: 30,
   expectedSeconds: 420,
-  ...inOrders(some),
+  ...withBootOrders(bootOrders),
 });
 
 /** A site recovers by itself after a power cut, whatever the order in which its machines start. */
@@ -73,13 +72,13 @@ export const power: SharingScenario = {
   shows:
     'all machines lose power and start in five orders: the nodes become Ready without help, verify passes, and no write is lost',
   minutes: 60,
-  ...inOrders(orders),
+  ...withBootOrders(orders),
   parts: [part('1-3', orders.slice(0, 3)), part('4-5', orders.slice(3))],
 };
 
 /**
- * Cuts the power of what runs, switches all on in this order, and waits until the site works without help.
- * @param baseline what it was before, if its hosts are off already
+ * Cuts the power of all running nodes, boots them in this order, and waits until the cluster has recovered by itself.
+ * @param baseline the earlier cluster state, if the hosts are already off
  */
 export async function comesBack(inUse: ClusterInUse, { starts }: Order, baseline?: ClusterState): Promise<void> {
   const { stage, cluster, masters, kubectl } = inUse;
@@ -97,7 +96,7 @@ export async function comesBack(inUse: ClusterInUse, { starts }: Order, baseline
   const last = performance.now();
   await until('all nodes are Ready again', timeoutSeconds, () => allReadySince(kubectl, started), signal);
   const ready = (performance.now() - last) / 1000;
-  const verified = await succeeded(verifiedWithin(inUse, timeoutSeconds));
+  const verified = await succeeded(verifyWithTimeout(inUse, timeoutSeconds));
   assert.deepEqual(stateChanges(before, await readClusterState(lab, masters), everyProcess), []);
   assert.deepEqual(await lostWrites(inUse, masters), []);
   assert.equal(started.size, cluster.nodes.length);
@@ -105,10 +104,10 @@ export async function comesBack(inUse: ClusterInUse, { starts }: Order, baseline
 }
 
 /** `barque verify`, killed after a time limit. */
-async function verifiedWithin({ cluster }: ClusterInUse, seconds: number) {
+async function verifyWithTimeout({ cluster }: ClusterInUse, seconds: number) {
   const barque = cluster.operator.startInWorkspace('verify');
-  const limit = setTimeout(barque.kill, seconds * 1000);
-  return await barque.ended.finally(() => clearTimeout(limit));
+  const timer = setTimeout(barque.kill, seconds * 1000);
+  return await barque.ended.finally(() => clearTimeout(timer));
 }
 
 const nodes = z.object({
@@ -125,13 +124,13 @@ const nodes = z.object({
 /** @throws naming the nodes whose kubelets have not reported Ready since their start: an earlier report may still be stored */
 async function allReadySince(kubectl: Kubectl, started: ReadonlyMap<string, number>): Promise<true> {
   const { items } = nodes.parse(JSON.parse(await kubectl(['get', 'nodes', '-o', 'json'])));
-  const lacking = [...started].filter(([name, since]) => {
-    const own = items.find(({ metadata }) => metadata.name === name);
-    const ready = own?.status.conditions.find(({ type, status }) => type === 'Ready' && status === 'True');
+  const notReady = [...started].filter(([name, since]) => {
+    const node = items.find(({ metadata }) => metadata.name === name);
+    const ready = node?.status.conditions.find(({ type, status }) => type === 'Ready' && status === 'True');
     return ready === undefined || Date.parse(ready.lastHeartbeatTime) < since;
   });
   assert.deepEqual(
-    lacking.map(([name]) => name),
+    notReady.map(([name]) => name),
     [],
     'not Ready since their start',
   );

@@ -7,9 +7,9 @@ import { provePods } from './pods.ts';
 import type { Stage } from './stage.ts';
 import { repositoryOf } from '../../../shared/bundle/find.ts';
 
-/** A cluster that was reported as finished. */
+/** A cluster on lab nodes. */
 export interface Cluster {
-  /** Its nodes also have earlier images, which are not pinned. */
+  /** After an upgrade the nodes also have older images, which are not pinned. */
   readonly isUpgraded?: true;
   readonly operator: Operator;
   readonly nodes: readonly LabNode[];
@@ -24,7 +24,7 @@ export interface Cluster {
 /** Tests a cluster from outside with kubectl and on the nodes, independent of Barque's own tests. */
 export async function proveFromOutside(stage: Stage, cluster: Cluster): Promise<Kubectl> {
   const { lab, step, signal } = stage;
-  const { nodes, topology, card, version } = cluster;
+  const { nodes, topology, card: nic, version } = cluster;
   const masters = nodes.filter((node) => node.role === 'master');
   const names = nodes.map((node) => node.name);
   const kubectl = await kubectlOutside(stage, cluster.operator, version);
@@ -34,7 +34,7 @@ export async function proveFromOutside(stage: Stage, cluster: Cluster): Promise<
       'custom-columns=:.metadata.name,:.status.nodeInfo.kubeletVersion,:.status.addresses[?(@.type=="InternalIP")].address';
     const lines = (await kubectl(['get', 'nodes', '--no-headers', '-o', columns])).trim().split('\n');
     const found = lines.map((line) => line.split(/\s+/)).sort();
-    assert.deepEqual(found, nodes.map((node) => [node.name, `v${version}`, node.addresses[card - 1]]).sort());
+    assert.deepEqual(found, nodes.map((node) => [node.name, `v${version}`, node.addresses[nic - 1]]).sort());
     const objects = await getObjects(kubectl, 'nodes');
     assert.deepEqual(
       objects
@@ -44,7 +44,7 @@ export async function proveFromOutside(stage: Stage, cluster: Cluster): Promise<
       [...names].sort(),
     );
   });
-  await step('every pod of the system is Ready', async () => {
+  await step('every system pod is Ready', async () => {
     const pods = [
       ...(await getObjects(kubectl, 'pods', '-n', 'kube-system')),
       ...(await getObjects(kubectl, 'pods', '-n', 'kube-flannel')),
@@ -66,18 +66,20 @@ export async function proveFromOutside(stage: Stage, cluster: Cluster): Promise<
     assert.equal(members.filter((member) => member.leads).length, 1);
   });
   await step(`the VIP is on ${cluster.holders} node`, async () => {
-    const holders = await holdersOf(stage, nodes, card);
-    assert.equal(holders.length, cluster.holders, `${holders.join(', ') || 'nobody'} holds ${virtualAddress(card)}`);
+    const holders = await holdersOf(stage, nodes, nic);
+    assert.equal(holders.length, cluster.holders, `${holders.join(', ') || 'nobody'} holds ${virtualAddress(nic)}`);
   });
   await step('every image is pinned, and workers have none of the control plane', async () => {
     for (const node of nodes) {
-      const images = await imagesOn(stage, node.name);
+      const images = await listImages(stage, node.name);
       assert.ok(images.size > 0, `${node.name} has no images`);
-      const loose = [...images].filter(([, labels]) => !labels.includes('io.cri-containerd.pinned=pinned')).map(([name]) => name);
-      const pinned = [...images.keys()].filter((name) => !loose.includes(name)).map(repositoryOf);
+      const unpinned = [...images]
+        .filter(([, labels]) => !labels.includes('io.cri-containerd.pinned=pinned'))
+        .map(([name]) => name);
+      const pinned = [...images.keys()].filter((name) => !unpinned.includes(name)).map(repositoryOf);
       const isSuperseded = (name: string) => cluster.isUpgraded === true && pinned.includes(repositoryOf(name));
       assert.deepEqual(
-        loose.filter((name) => !isSuperseded(name)),
+        unpinned.filter((name) => !isSuperseded(name)),
         [],
         `not pinned on ${node.name}`,
       );
@@ -85,7 +87,7 @@ export async function proveFromOutside(stage: Stage, cluster: Cluster): Promise<
       assert.equal(hasControlPlane, node.role === 'master', `kube-apiserver's image on ${node.name}`);
     }
   });
-  const known = [...(await imagesOn(stage, names[0] ?? '')).keys()];
+  const known = [...(await listImages(stage, names[0] ?? '')).keys()];
   const image = known.find((name) => name.startsWith('docker.io/library/busybox:'));
   assert.ok(image, `no busybox among ${known.join(', ')}`);
   await provePods(stage, kubectl, { nodes: names, image });
@@ -94,13 +96,13 @@ export async function proveFromOutside(stage: Stage, cluster: Cluster): Promise<
 }
 
 /** The nodes that have the VIP. */
-export async function holdersOf({ lab }: Pick<Stage, 'lab'>, nodes: readonly LabNode[], card: 1 | 2): Promise<string[]> {
-  const looks = nodes.map(async ({ name }) => [name, await onNode(lab, name, 'ip -o -4 address show')] as const);
-  return (await Promise.all(looks)).filter(([, text]) => text.includes(` ${virtualAddress(card)}/`)).map(([name]) => name);
+export async function holdersOf({ lab }: Pick<Stage, 'lab'>, nodes: readonly LabNode[], nic: 1 | 2): Promise<string[]> {
+  const outputs = nodes.map(async ({ name }) => [name, await onNode(lab, name, 'ip -o -4 address show')] as const);
+  return (await Promise.all(outputs)).filter(([, text]) => text.includes(` ${virtualAddress(nic)}/`)).map(([name]) => name);
 }
 
 /** The named images in a node's containerd, with their labels. */
-async function imagesOn({ lab }: Stage, node: string): Promise<Map<string, string>> {
+async function listImages({ lab }: Stage, node: string): Promise<Map<string, string>> {
   const socket = '/run/barque/containerd/containerd.sock';
   const list = await onNode(lab, node, `/opt/barque/bin/ctr -a ${socket} -n k8s.io images list`);
   const lines = list.trim().split('\n').slice(1);

@@ -11,7 +11,7 @@ import type { Scenario, Stage } from './stage.ts';
 const killSessions = `for one in /proc/[0-9]*; do case $(tr '\\0' ' ' <$one/cmdline 2>/dev/null) in
   "sshd: ops"*) kill -KILL "\${one##*/}" ;; esac; done`;
 
-/** Something that happens to a node at a certain moment. */
+/** A disruption of a node, triggered by an event of the run. */
 interface Disruption {
   readonly node: string;
   readonly what: string;
@@ -26,7 +26,7 @@ const unplugged = (node: string, seconds: number) => async (stage: Stage) => {
   await sleep(seconds * 1000, undefined, { signal: stage.signal });
   await mend(stage.lab, node);
 };
-const during = (step: string, event: RunEvent): boolean => event.type === 'step-output' && event.step === step;
+const isOutputOf = (step: string, event: RunEvent): boolean => event.type === 'step-output' && event.step === step;
 
 const disruptions: readonly Disruption[] = [
   {
@@ -46,7 +46,7 @@ const disruptions: readonly Disruption[] = [
   {
     node: 'm3',
     what: 'the logins of a master ended in its join',
-    triggers: (event) => during('join/m3', event),
+    triggers: (event) => isOutputOf('join/m3', event),
     inject: ({ lab }) => onNode(lab, 'm3', killSessions),
     breaks: true,
   },
@@ -62,15 +62,15 @@ export const reconnect: Scenario = {
     const cluster = await prepare(stage, { bare: true });
     const injected: Promise<unknown>[] = [];
     const waited = new Set<string>();
-    const left = new Set(disruptions);
-    const ended = await step('apply: success, though connections break', () =>
+    const remaining = new Set(disruptions);
+    const ended = await step('apply succeeds although connections break', () =>
       succeeded(
         cluster.operator.start('apply', {
           onEvent: (event) => {
             if (event.type === 'step-waiting') waited.add(event.what);
-            for (const disruption of left)
+            for (const disruption of remaining)
               if (disruption.triggers(event)) {
-                left.delete(disruption);
+                remaining.delete(disruption);
                 say(`        ${disruption.what}`);
                 injected.push(disruption.inject(stage));
               }
@@ -83,7 +83,7 @@ export const reconnect: Scenario = {
       `        ${ended.seconds.toFixed(0)} s in all; waited for ${[...waited].filter((what) => what.startsWith('connection')).join(', ')}`,
     );
     await step('every disruption happened, and Barque waited for each broken connection', async () => {
-      assert.deepEqual([...left], []);
+      assert.deepEqual([...remaining], []);
       for (const { node, breaks } of disruptions)
         if (breaks) assert.ok(waited.has(unmet('connection', node)), `${node} was not waited for`);
       await Promise.resolve();

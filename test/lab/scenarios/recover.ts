@@ -10,7 +10,7 @@ import { proveFromOutside } from './proofs.ts';
 import { certificatesOf, startRenewal } from './renew.ts';
 import type { Scenario } from './stage.ts';
 
-/** The workspace is lost. A new one is made from the masters, by somebody who knows one of them. */
+/** Rebuilds a lost workspace from the masters, starting from the address of one. */
 export const recover: Scenario = {
   name: 'recover',
   shows:
@@ -22,37 +22,37 @@ export const recover: Scenario = {
     const { operator, nodes } = cluster;
     const lost = join(operator.directory, 'lost');
     await rename(operator.workspace, lost);
-    const little = join(operator.directory, 'little.yaml');
-    await writeFile(little, dump(labSpec(nodes.slice(0, 1))));
-    const recovered = async (workspace: string, ...more: string[]): Promise<Operator> => {
-      const argv = ['workspace', 'recover', '-f', little, '-w', workspace, '--secrets', operator.secrets, '--yes', ...more];
+    const minimalSpec = join(operator.directory, 'little.yaml');
+    await writeFile(minimalSpec, dump(labSpec(nodes.slice(0, 1))));
+    const recoverWorkspace = async (workspace: string, ...flags: string[]): Promise<Operator> => {
+      const argv = ['workspace', 'recover', '-f', minimalSpec, '-w', workspace, '--secrets', operator.secrets, '--yes', ...flags];
       await inLab(lab, [process.execPath, program, ...argv], { signal });
       return operator.with({ workspace });
     };
 
-    const anew = await step('barque workspace recover, with a spec that has one master', () =>
-      recovered(join(operator.directory, 'new.barque')),
+    const recovered = await step('barque workspace recover, with a spec that has one master', () =>
+      recoverWorkspace(join(operator.directory, 'new.barque')),
     );
     await check('every certificate matches the workspace', async () => {
-      const found = await certificatesOf(stage, { operator: anew });
+      const found = await certificatesOf(stage, { operator: recovered });
       assert.deepEqual(
         [...found].filter(([, { match }]) => !['same', 'not-kept', 'rotated'].includes(match)),
         [],
       );
     });
-    await applyAgain(stage, anew);
-    await anew.writeSpec(labSpec(await list(lab)));
-    await step('a worker joins', () => succeeded(anew.run('apply')));
-    await proveFromOutside(stage, { ...cluster, operator: anew, nodes: await list(lab) });
+    await applyAgain(stage, recovered);
+    await recovered.writeSpec(labSpec(await list(lab)));
+    await step('a worker joins', () => succeeded(recovered.run('apply')));
+    await proveFromOutside(stage, { ...cluster, operator: recovered, nodes: await list(lab) });
 
     const copy = join(operator.directory, 'vault.json');
     await cp(join(lost, 'vault.json'), copy);
-    const whole = await step('the same with a copy of the vault', () =>
-      recovered(join(operator.directory, 'whole.barque'), '--vault', copy),
+    const recoveredWithVault = await step('barque workspace recover, with a copy of the vault', () =>
+      recoverWorkspace(join(operator.directory, 'whole.barque'), '--vault', copy),
     );
     await step("all certificates are renewed, also etcd's", () =>
-      succeeded(startRenewal(stage, { ...cluster, operator: whole }).ended),
+      succeeded(startRenewal(stage, { ...cluster, operator: recoveredWithVault }).ended),
     );
-    await applyAgain(stage, whole);
+    await applyAgain(stage, recoveredWithVault);
   },
 };

@@ -6,7 +6,7 @@ import { entriesFor } from '../../../electron/engine/ssh/known-hosts.ts';
 import type { ProblemCode } from '../../../shared/problems/problem.ts';
 import { cut, inLab, labSpec, mend, networks, onNode, virtualAddress } from '../lab.ts';
 import { lastWords } from './barque.ts';
-import { damagedCopy } from './damaged-bundle.ts';
+import { damagedCopy } from './changed-bundle.ts';
 import type { Operator, Spec } from './operator.ts';
 import type { Cluster } from './proofs.ts';
 import type { Stage } from './stage.ts';
@@ -74,7 +74,7 @@ export const refusals: readonly Refusal[] = [
     arrange: async ({ cluster, operator }) => {
       const planned = await operator.run('plan');
       assert.equal(planned.status, 0, lastWords(planned));
-      await pinWrongly(join(operator.workspace, 'known_hosts'), cluster);
+      await pinWrongHostKey(join(operator.workspace, 'known_hosts'), cluster);
       return operator;
     },
   },
@@ -92,7 +92,7 @@ export const refusals: readonly Refusal[] = [
     arrange: ({ stage, operator }) => inLab(stage.lab, ['ip', 'address', 'add', vip, 'dev', 'br0']).then(() => operator),
     mend: async (target) => {
       await inLab(target.stage.lab, ['ip', 'address', 'delete', vip, 'dev', 'br0']);
-      await forgetAddress(target);
+      await flushVipNeighbour(target);
     },
   },
   {
@@ -102,7 +102,7 @@ export const refusals: readonly Refusal[] = [
     arrange: onHost('w1', `ip address add ${vip} dev eth0`),
     mend: async (target) => {
       await onNode(target.stage.lab, 'w1', `ip address delete ${vip} dev eth0`);
-      await forgetAddress(target);
+      await flushVipNeighbour(target);
     },
   },
   {
@@ -135,14 +135,14 @@ export const refusals: readonly Refusal[] = [
   },
 ];
 
-/** For half a minute a node assumes that a neighbour still exists. */
-async function forgetAddress({ stage, cluster }: Target): Promise<void> {
+/** Flushes the VIP from the nodes' ARP caches, where it would stay for half a minute. */
+async function flushVipNeighbour({ stage, cluster }: Target): Promise<void> {
   const flush = `ip neighbour flush to ${virtualAddress(1)}`;
   await Promise.all(cluster.nodes.map((node) => onNode(stage.lab, node.name, flush)));
 }
 
 /** Stores m1's host key for m3. */
-async function pinWrongly(knownHosts: string, { nodes }: Cluster): Promise<void> {
+async function pinWrongHostKey(knownHosts: string, { nodes }: Cluster): Promise<void> {
   const entries = entriesIn(await linesOf(knownHosts));
   const hostId = (name: string) => `[${nodes.find((node) => node.name === name)?.addresses[0] ?? ''}]:22`;
   const [m1] = entriesFor(entries, hostId('m1'));

@@ -19,20 +19,20 @@ export const refusals: Scenario = {
     // sudo creates a file in a user's home directory the first time
     const sudo = `runuser -u ops -- sh -c 'echo ${password} | sudo -S true 2>/dev/null'`;
     await Promise.all(names.map((name) => onNode(stage.lab, name, sudo)));
-    const fresh = async () => {
+    const freshOperator = async () => {
       await cluster.operator.writeSpec(labSpec(cluster.nodes));
       return cluster.operator.with({ workspace: join(await stage.directory(), 'lab.barque') });
     };
     await stage.check('plan changes nothing', async () => {
       const before = await footprints(stage, names);
-      const planned = await (await fresh()).run('plan');
+      const planned = await (await freshOperator()).run('plan');
       assert.equal(planned.status, 0, lastWords(planned));
       assert.ok(planned.plan.length > 0, 'no plan was printed');
       assert.deepEqual(changesBetween(before, await footprints(stage, names)), []);
     });
     for (const refusal of cases)
-      await stage.check(`${refusal.fault}: ${refusal.code}`, async () =>
-        refused(refusal, { stage, cluster, operator: await fresh() }),
+      await stage.check(`${refusal.fault} is refused with ${refusal.code}`, async () =>
+        checkRefusal(refusal, { stage, cluster, operator: await freshOperator() }),
       );
     await stage.check('a refused password was tried on one host only', async () => {
       const tried = names.map((name) =>
@@ -43,7 +43,7 @@ export const refusals: Scenario = {
   },
 };
 
-async function refused(refusal: Refusal, target: Target): Promise<void> {
+async function checkRefusal(refusal: Refusal, target: Target): Promise<void> {
   const { stage, cluster } = target;
   const names = cluster.nodes.map((node) => node.name);
   const { preload } = refusal;

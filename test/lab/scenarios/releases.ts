@@ -7,13 +7,13 @@ import type { Stage } from './stage.ts';
 export const releases = { first: 'd10c1bf', second: '2dcda2f6', third: '0028d68e' } as const;
 const repository = join(import.meta.dirname, '../../..');
 
-/** A shallow clone lacks them. */
+/** Names the commit if it is missing, as in a shallow clone. */
 export const lacksCommit = async (commit: string): Promise<string | undefined> =>
   (await succeeds('git', ['-C', repository, 'cat-file', '-e', `${commit}^{commit}`])) ? undefined : `commit ${commit}`;
 
 /** Builds an earlier version from its source, with the present packages, and returns the path of its program. */
 export const builtAt = ({ step, directory, signal }: Stage, commit: string): Promise<string> =>
-  step(`barque is built as it was at ${commit}`, async () => {
+  step(`build barque at ${commit}`, async () => {
     const sources = await directory();
     const archive = 'set -o pipefail; git -C "$1" archive "$2" | tar -x -C "$3"';
     await run('bash', ['-c', archive, 'archive', repository, commit, sources], { signal });

@@ -13,7 +13,7 @@ import { startsOf } from './in-use/cluster-state.ts';
 import { until } from './until.ts';
 import { whileWriting } from './while-writing.ts';
 
-/** A worker leaves and joins again twice. The first time a PodDisruptionBudget blocks its drain; the second time Barque is killed. */
+/** Removes a worker and adds it again, twice. The first time a PodDisruptionBudget blocks its drain; the second time Barque is killed. */
 export const removeWorker: Scenario = {
   name: 'remove-worker',
   shows:
@@ -24,29 +24,29 @@ export const removeWorker: Scenario = {
     const cluster = await prepare(stage, { workers: 2 });
     const { operator, nodes } = cluster;
     const all = labSpec(nodes);
-    const staying = nodes.filter(({ name }) => name !== 'w2');
+    const remaining = nodes.filter(({ name }) => name !== 'w2');
     const before = await wholeMachines(stage, ['w2']);
     await step(`apply: ${nodes.length} nodes`, () => succeeded(operator.run('apply')));
-    const started = await startedAt(stage, staying);
+    const started = await readStartTimes(stage, remaining);
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     const start = (options?: BarqueOptions) => operator.operate(['node', 'remove', 'w2'], options);
-    const leaving = { title: 'a worker leaves', start, resume: () => operator.startInWorkspace('resume') };
+    const removal = { title: 'a worker leaves', start, resume: () => operator.startInWorkspace('resume') };
     let last: Ended | undefined;
-    for (const turn of [1, 2]) {
-      // then it leaves and joins again all the same
-      if (turn === 1) await held(stage, operator, kubectl);
-      last = await whileWriting(stage, cluster, `w2 leaves (${turn})`, () =>
-        last !== undefined ? killedAndResumed(stage, leaving, last) : succeeded(start().ended),
+    for (const attempt of [1, 2]) {
+      // the removal continues after the budget is deleted
+      if (attempt === 1) await checkBlockedDrain(stage, operator, kubectl);
+      last = await whileWriting(stage, cluster, `w2 leaves (${attempt})`, () =>
+        last !== undefined ? killedAndResumed(stage, removal, last) : succeeded(start().ended),
       );
-      await stage.check('its host is what it was before', async () => {
+      await stage.check('the removed host is back in its initial state', async () => {
         assert.deepEqual(changesBetween(before, await wholeMachines(stage, ['w2'])), []);
       });
       await stage.check('nothing was restarted on the other nodes', async () => {
-        assert.deepEqual(await startedAt(stage, staying), started);
-        for (const { name } of staying) assert.doesNotMatch(await onNode(lab, name, 'cat /etc/hosts'), /\bw2\b/);
+        assert.deepEqual(await readStartTimes(stage, remaining), started);
+        for (const { name } of remaining) assert.doesNotMatch(await onNode(lab, name, 'cat /etc/hosts'), /\bw2\b/);
       });
-      await operator.writeSpec(labSpec(staying));
-      await step('applied again: the pod network is tested without w2, and nothing else is done', async () => {
+      await operator.writeSpec(labSpec(remaining));
+      await step('the next apply only tests the pod network without w2', async () => {
         const [tested, ...more] = changedSteps(await succeeded(operator.run('apply')));
         assert.match(tested ?? 'nothing', /^pod-network\//);
         assert.deepEqual(more, []);
@@ -58,18 +58,18 @@ export const removeWorker: Scenario = {
   },
 };
 
-const page = { app: 'held' };
+const labels = { app: 'held' };
 /** Two pods that only run on w2, and a disruption budget that requires both. */
-const heldPods = (image: string) => [
+const protectedPods = (image: string) => [
   {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
     metadata: { name: 'held', namespace: 'default' },
     spec: {
       replicas: 2,
-      selector: { matchLabels: page },
+      selector: { matchLabels: labels },
       template: {
-        metadata: { labels: page },
+        metadata: { labels },
         spec: {
           nodeSelector: { 'kubernetes.io/hostname': 'w2' },
           terminationGracePeriodSeconds: 1,
@@ -82,12 +82,12 @@ const heldPods = (image: string) => [
     apiVersion: 'policy/v1',
     kind: 'PodDisruptionBudget',
     metadata: { name: 'held', namespace: 'default' },
-    spec: { minAvailable: 2, selector: { matchLabels: page } },
+    spec: { minAvailable: 2, selector: { matchLabels: labels } },
   },
 ];
 
-/** A disruption budget holds the pods of w2: after the time limit it is named, and nothing on the node's host has changed. */
-async function held(stage: Stage, operator: Operator, kubectl: Kubectl): Promise<void> {
+/** A PodDisruptionBudget blocks the drain of w2. After the timeout the problem names it, and the host is unchanged. */
+async function checkBlockedDrain(stage: Stage, operator: Operator, kubectl: Kubectl): Promise<void> {
   const { lab, step, signal } = stage;
   await step('a blocked drain names the PodDisruptionBudget', async () => {
     const images = await onNode(
@@ -95,7 +95,7 @@ async function held(stage: Stage, operator: Operator, kubectl: Kubectl): Promise
       'w2',
       '/opt/barque/bin/ctr -a /run/barque/containerd/containerd.sock -n k8s.io images ls -q | grep /pause:',
     );
-    const objects = heldPods(images.trim().split('\n')[0] ?? '').map((object) => dump(object));
+    const objects = protectedPods(images.trim().split('\n')[0] ?? '').map((object) => dump(object));
     await kubectl(['apply', '-f', '-'], { input: objects.join('---\n') });
     const running = async () => {
       const pods = (await getObjects(kubectl, 'pods', '-n', 'default')).filter(isReady);
@@ -113,8 +113,8 @@ async function held(stage: Stage, operator: Operator, kubectl: Kubectl): Promise
 }
 
 /** When the programs of the cluster were started on each node. Pods come and go, such as CoreDNS and those that test the network. */
-async function startedAt({ lab }: Stage, nodes: readonly LabNode[]): Promise<string[]> {
+async function readStartTimes({ lab }: Stage, nodes: readonly LabNode[]): Promise<string[]> {
   const control = ['etcd', 'kube-apiserver', 'kube-controller', 'kube-scheduler', 'keepalived'];
-  const ask = `{ ${startsOf('containerd', 'kubelet', 'kube-proxy', 'flanneld', ...control)}; } | sort`;
-  return await Promise.all(nodes.map(async ({ name }) => `${name}\n${await onNode(lab, name, ask)}`));
+  const command = `{ ${startsOf('containerd', 'kubelet', 'kube-proxy', 'flanneld', ...control)}; } | sort`;
+  return await Promise.all(nodes.map(async ({ name }) => `${name}\n${await onNode(lab, name, command)}`));
 }

@@ -21,7 +21,7 @@ export const renew: SharingScenario = {
   shows:
     'all leaf certificates are renewed while a client writes; Barque is killed midway and the renewal is resumed; no write is lost',
   minutes: 20,
-  ...onStandardCluster('external', 'healthy', renewOn),
+  ...onStandardCluster('external', 'healthy', testRenewal),
 };
 
 /** The same with stacked etcd. */
@@ -29,10 +29,10 @@ export const renewStacked: SharingScenario = {
   name: 'renew-stacked',
   shows: 'the same with stacked etcd',
   minutes: 20,
-  ...onStandardCluster('stacked', 'healthy', renewOn),
+  ...onStandardCluster('stacked', 'healthy', testRenewal),
 };
 
-async function renewOn(stage: Stage, cluster: Cluster): Promise<void> {
+async function testRenewal(stage: Stage, cluster: Cluster): Promise<void> {
   const { step, check, say, lab, signal } = stage;
 
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
@@ -45,12 +45,12 @@ async function renewOn(stage: Stage, cluster: Cluster): Promise<void> {
   await kubectl(['create', 'namespace', namespace]);
   const writer = startWriter(lab, cluster.operator.adminConf, namespace);
   const events: RunEvent[] = [];
-  const hear = (event: RunEvent) => void events.push(event);
+  const recordEvent = (event: RunEvent) => void events.push(event);
   try {
     await until('the client writes', 30, () => Promise.resolve(writer.writes.find((one) => one.ok)), signal);
     await step('a renewal is killed at the second master', async () => {
-      const triggered = await killedAt(stage, cluster, (event) => {
-        hear(event);
+      const triggered = await killRenewalAt(stage, cluster, (event) => {
+        recordEvent(event);
         return event.type === 'resource-changed' && event.step === 'renew/m2';
       });
       say(`        ${triggered}`);
@@ -63,8 +63,8 @@ async function renewOn(stage: Stage, cluster: Cluster): Promise<void> {
         ['certificates.renewal-unfinished'],
       );
     });
-    const ended = await step('the renewal is resumed', () => succeeded(startRenewal(stage, cluster, hear).ended));
-    say(`        ${ended.seconds.toFixed(1)} s; ${durations(ended)}`);
+    const ended = await step('the renewal is resumed', () => succeeded(startRenewal(stage, cluster, recordEvent).ended));
+    say(`        ${ended.seconds.toFixed(1)} s; ${formatStepDurations(ended)}`);
   } finally {
     await writer.stop();
     // also after a failed renewal, to show how long the API was unavailable
@@ -73,15 +73,15 @@ async function renewOn(stage: Stage, cluster: Cluster): Promise<void> {
   stage.budget('renewal: API downtime', writer.away().awayMs, budgetMs);
   await check('no write that was acknowledged is lost', async () => {
     const names = await kubectl(['get', 'configmaps', '-n', namespace, '-o', 'jsonpath={.items[*].metadata.name}']);
-    const there = new Set(names.split(' '));
+    const stored = new Set(names.split(' '));
     const acknowledged = writer.writes.filter((one) => one.ok).map((one) => one.name);
     assert.deepEqual(
-      acknowledged.filter((name) => !there.has(name)),
+      acknowledged.filter((name) => !stored.has(name)),
       [],
     );
     say(`        ${acknowledged.length} writes acknowledged, all there`);
   });
-  await step('every leaf has a new serial number and matches the workspace; the CAs are unchanged', async () => {
+  await step('every leaf certificate has a new serial number and matches the workspace; the CAs are unchanged', async () => {
     const after = await certificatesOf(stage, cluster);
     assert.deepEqual([...after.keys()].sort(), [...before.keys()].sort());
     for (const [place, { group, match, certificate }] of after) {
@@ -113,7 +113,7 @@ export const startRenewal = ({ lab, signal }: Stage, cluster: Cluster, onEvent?:
   startBarque(lab, ['certs', 'renew', ...access(cluster)], { signal, ...(onEvent && { onEvent }) });
 
 /** Runs a renewal until an event occurs, and returns what was changed before. */
-async function killedAt(stage: Stage, cluster: Cluster, triggers: (event: RunEvent) => boolean): Promise<string> {
+async function killRenewalAt(stage: Stage, cluster: Cluster, triggers: (event: RunEvent) => boolean): Promise<string> {
   let triggered: RunEvent | undefined;
   const barque = startRenewal(stage, cluster, (event) => {
     if (triggered || !triggers(event)) return;
@@ -126,12 +126,12 @@ async function killedAt(stage: Stage, cluster: Cluster, triggers: (event: RunEve
   return `${'step' in triggered ? triggered.step : ''} ${'what' in triggered ? triggered.what : ''}`;
 }
 
-const durations = ({ events }: Ended): string => {
-  const begun = new Map(events.flatMap((event) => (event.type === 'step-started' ? [[event.step, event.at] as const] : [])));
+const formatStepDurations = ({ events }: Ended): string => {
+  const startedAt = new Map(events.flatMap((event) => (event.type === 'step-started' ? [[event.step, event.at] as const] : [])));
   return events
     .flatMap((event) =>
       event.type === 'step-finished'
-        ? [`${event.step} ${((event.at - (begun.get(event.step) ?? event.at)) / 1000).toFixed(1)} s`]
+        ? [`${event.step} ${((event.at - (startedAt.get(event.step) ?? event.at)) / 1000).toFixed(1)} s`]
         : [],
     )
     .join(', ');

@@ -8,7 +8,7 @@ import type { Operator } from './operator.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario } from './stage.ts';
 
-/** A whole cluster is reset, its hosts are as before, and another cluster is made from them: three times. */
+/** Resets a cluster three times. Each time the hosts must return to their initial state, and be deployable again. */
 export const reset: Scenario = {
   name: 'reset',
   shows:
@@ -24,31 +24,33 @@ export const reset: Scenario = {
       await operator.writeSpec(labSpec(nodes, { etcd }));
       await step(`apply: ${etcd} etcd`, () => succeeded(operator.run('apply')));
     };
-    const areAsBefore = () =>
-      check('every host is what it was before', async () => {
+    const checkHostsRestored = () =>
+      check('every host is back in its initial state', async () => {
         assert.deepEqual(changesBetween(before, await wholeMachines(stage, names)), []);
       });
     const start = (options?: BarqueOptions) => operator.operate(['reset', '--all', '--confirm', 'lab'], options);
     const resume = () => operator.startInWorkspace('resume');
 
     await apply('external');
-    await step('not without its name, and no node that it needs', () => isRefused(operator));
-    const whole = await step('reset', () => succeeded(start().ended));
-    say(`        took ${whole.seconds.toFixed(1)} s`);
-    await areAsBefore();
+    await step('reset is refused with a wrong cluster name, and for a node that is still a member', () =>
+      assertInvalidResetsRefused(operator),
+    );
+    const firstReset = await step('reset', () => succeeded(start().ended));
+    say(`        took ${firstReset.seconds.toFixed(1)} s`);
+    await checkHostsRestored();
     for (const etcd of ['external', 'stacked'] as const) {
       await apply(etcd);
       await step('reset, killed and resumed', () =>
-        killedAndResumed(stage, { title: `reset all, ${etcd}`, start, resume }, whole),
+        killedAndResumed(stage, { title: `reset all, ${etcd}`, start, resume }, firstReset),
       );
-      await areAsBefore();
+      await checkHostsRestored();
     }
     await apply('external');
     await proveFromOutside(stage, cluster);
   },
 };
 
-async function isRefused(operator: Operator): Promise<void> {
+async function assertInvalidResetsRefused(operator: Operator): Promise<void> {
   for (const [args, code] of [
     [['--all', '--confirm', 'other'], 'reset.not-named'],
     [['--node', 'w1'], 'reset.member'],

@@ -16,7 +16,7 @@ export const restore: SharingScenario = {
   name: 'restore',
   shows: "a backup while a client writes; etcd's data is destroyed on all members; the restore is killed midway and resumed",
   minutes: 25,
-  ...onStandardCluster('external', 'healthy', restoreOn),
+  ...onStandardCluster('external', 'healthy', testRestore),
 };
 
 /** The same with stacked etcd. */
@@ -24,10 +24,10 @@ export const restoreStacked: SharingScenario = {
   name: 'restore-stacked',
   shows: 'the same with stacked etcd',
   minutes: 25,
-  ...onStandardCluster('stacked', 'healthy', restoreOn),
+  ...onStandardCluster('stacked', 'healthy', testRestore),
 };
 
-async function restoreOn(stage: Stage, cluster: Cluster): Promise<void> {
+async function testRestore(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, step, check, say, signal } = stage;
   const etcd = cluster.topology === 'stacked' ? 'stacked' : 'external';
   const { operator } = cluster;
@@ -42,13 +42,13 @@ async function restoreOn(stage: Stage, cluster: Cluster): Promise<void> {
   const before = await configMaps();
 
   const saved = await whileWriting(stage, cluster, 'barque backup', () => succeeded(operator.operate(['backup']).ended));
-  say(`        ${durations(saved)}`);
+  say(`        ${formatStepDurations(saved)}`);
   await check('the backup was verified by a test restore', () => {
     assert.ok(changedSteps(saved).some((id) => id.startsWith('prove-snapshot/')));
     return Promise.resolve();
   });
   const name = await newestBackup(operator);
-  const restoring = (options?: BarqueOptions) => operator.operate(['restore', name, '--confirm', 'lab'], options);
+  const startRestore = (options?: BarqueOptions) => operator.operate(['restore', name, '--confirm', 'lab'], options);
   await check('no snapshot is left on any master', async () => {
     for (const master of masters) assert.equal(await onNode(lab, master, 'ls -A /var/lib/barque/snapshots 2>/dev/null || :'), '');
   });
@@ -58,7 +58,7 @@ async function restoreOn(stage: Stage, cluster: Cluster): Promise<void> {
     await Promise.all(masters.map((master) => onNode(lab, master, destroy[etcd], { signal })));
   });
   await step('a restore is killed once the first member has its data', async () => {
-    const barque = restoring({
+    const barque = startRestore({
       onEvent: (event) => {
         if (event.type === 'step-finished' && event.step.startsWith('restore-etcd/')) barque.kill();
       },
@@ -67,8 +67,8 @@ async function restoreOn(stage: Stage, cluster: Cluster): Promise<void> {
     assert.equal(killed.status, null, `it was to be killed: ${lastWords(killed)}`);
   });
   const ended = await step('barque resume', () => succeeded(operator.startInWorkspace('resume').ended));
-  say(`        ${ended.seconds.toFixed(1)} s; ${durations(ended)}`);
-  await step('what was there is back with its uid, and what was made since is not', async () => {
+  say(`        ${ended.seconds.toFixed(1)} s; ${formatStepDurations(ended)}`);
+  await step('objects from before the backup are restored with their UIDs, and later ones are gone', async () => {
     const after = await configMaps();
     assert.equal(after.get('sentinel'), before.get('sentinel'));
     assert.equal(after.has('later'), false);
@@ -76,26 +76,26 @@ async function restoreOn(stage: Stage, cluster: Cluster): Promise<void> {
   await proveFromOutside(stage, cluster);
 
   await kubectl(['-n', namespace, 'delete', 'configmap', 'sentinel']);
-  const earlier = await watchingContainers(kubectl);
-  const again = await step('a running cluster is restored too', () => succeeded(restoring().ended));
-  say(`        ${again.seconds.toFixed(1)} s; ${durations(again)}`);
+  const containersBefore = await listWatcherContainers(kubectl);
+  const secondRestore = await step('a running cluster is restored too', () => succeeded(startRestore().ended));
+  say(`        ${secondRestore.seconds.toFixed(1)} s; ${formatStepDurations(secondRestore)}`);
   await check('DNS, kube-proxy and the pod network run in new containers', async () => {
-    const now = await watchingContainers(kubectl);
-    assert.equal(now.length, earlier.length);
+    const now = await listWatcherContainers(kubectl);
+    assert.equal(now.length, containersBefore.length);
     assert.deepEqual(
-      now.filter((id) => earlier.includes(id)),
+      now.filter((id) => containersBefore.includes(id)),
       [],
     );
   });
-  await check('what was deleted since is back', async () => {
+  await check('an object that was deleted after the backup is restored', async () => {
     assert.equal((await configMaps()).get('sentinel'), before.get('sentinel'));
   });
   await proveFromOutside(stage, cluster);
   await applyAgain(stage, operator);
 }
 
-/** The ids of the containers that watch the API, and so remember what a restore takes back. */
-async function watchingContainers(kubectl: Kubectl): Promise<string[]> {
+/** The IDs of the containers that watch the API, whose caches are stale after a restore. */
+async function listWatcherContainers(kubectl: Kubectl): Promise<string[]> {
   const ids = ['-o', 'jsonpath={.items[*].status.containerStatuses[*].containerID}'];
   const found = await Promise.all([
     kubectl(['get', 'pods', '-n', 'kube-system', '-l', 'k8s-app in (kube-dns, kube-proxy)', ...ids]),
@@ -113,12 +113,12 @@ const destroy = {
     'mv /etc/kubernetes/manifests/etcd.yaml /etc/kubernetes/barque-restore-etcd.yaml && while pgrep -x etcd >/dev/null; do sleep 0.2; done && rm -rf /var/lib/etcd/*',
 };
 
-const durations = ({ events }: Ended): string => {
-  const begun = new Map(events.flatMap((event) => (event.type === 'step-started' ? [[event.step, event.at] as const] : [])));
+const formatStepDurations = ({ events }: Ended): string => {
+  const startedAt = new Map(events.flatMap((event) => (event.type === 'step-started' ? [[event.step, event.at] as const] : [])));
   return events
     .flatMap((event) => {
       if (event.type !== 'step-finished' || event.outcome !== 'changed') return [];
-      return [`${event.step} ${((event.at - (begun.get(event.step) ?? event.at)) / 1000).toFixed(1)} s`];
+      return [`${event.step} ${((event.at - (startedAt.get(event.step) ?? event.at)) / 1000).toFixed(1)} s`];
     })
     .join(', ');
 };

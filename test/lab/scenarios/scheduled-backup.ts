@@ -12,7 +12,7 @@ import { until } from './until.ts';
 
 const backups = '/var/lib/barque/backups';
 
-/** The masters of an existing cluster are told to make backups by themselves; the newest saves it when two of them are lost. */
+/** Enables scheduled backups on an existing cluster, and restores the newest one after two masters are lost. */
 export const scheduledBackup: SharingScenario = {
   name: 'scheduled-backup',
   shows:
@@ -24,7 +24,7 @@ export const scheduledBackup: SharingScenario = {
     const { operator, nodes } = cluster;
     const masters = nodes.filter(({ role }) => role === 'master').map(({ name }) => name);
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
-    const barque = (...words: string[]) => succeeded(operator.operate(words).ended);
+    const barque = (...args: string[]) => succeeded(operator.operate(args).ended);
 
     await operator.writeSpec({ ...labSpec(nodes), backup: { interval: '24h', retention: 2 } });
     await step('apply: a backup every day', async () => {
@@ -34,7 +34,7 @@ export const scheduledBackup: SharingScenario = {
         ['hand-over', 'scheduled-backup'].flatMap((step) => masters.map((name) => `${step}/${name}`)),
       );
     });
-    await check('systemd will start it on every master at the same time', async () => {
+    await check('the backup timer fires at the same time on every master', async () => {
       const next = await Promise.all(
         masters.map((name) => onNode(lab, name, 'systemctl show -p NextElapseUSecRealtime --value barque-backup.timer')),
       );
@@ -54,14 +54,15 @@ export const scheduledBackup: SharingScenario = {
       );
     await step('the timers are set to every minute: each time one master makes a snapshot', async () => {
       await onMasters(`mkdir -p ${dropIn}; printf '[Timer]\\nOnCalendar=minutely\\nAccuracySec=1\\n' >${dropIn}/lab.conf`);
-      const two = async () => ((await snapshots()).filter((name) => name.endsWith('.db')).length >= 2 ? true : undefined);
-      await until('two snapshots', 150, two, signal, 2000);
+      const hasTwoSnapshots = async () =>
+        (await snapshots()).filter((name) => name.endsWith('.db')).length >= 2 ? true : undefined;
+      await until('two snapshots', 150, hasTwoSnapshots, signal, 2000);
       await onMasters(`rm -r ${dropIn}`);
       const minutes = (await snapshots()).map((name) => name.slice(0, 'YYYYMMDD-hhmm'.length));
       assert.deepEqual([minutes.length, new Set(minutes).size], [2, 2]);
     });
     const keys = await persistentKeys(lab, 'm2', 'external');
-    await check('only root can read it', async () => {
+    await check('only root can read the snapshots', async () => {
       const modes = await Promise.all(masters.map((name) => onNode(lab, name, `find ${backups} -perm /077`)));
       assert.equal(modes.join(''), '');
     });
@@ -77,12 +78,12 @@ export const scheduledBackup: SharingScenario = {
     const name = await newestBackup(operator);
     await step('the disks of m1 and m3 are emptied', () => Promise.all(['m1', 'm3'].map((node) => reinstall(stage, node))));
     const restored = await step('barque restore', () => barque('restore', name, '--confirm', 'lab'));
-    await check(`the same ${keys.length} keys are back, with what was deleted since`, async () => {
+    await check(`the same ${keys.length} keys are restored, including one that was deleted after the backup`, async () => {
       assert.ok(keys.includes('/registry/configmaps/default/sentinel'));
       assert.deepEqual(await persistentKeys(lab, 'm2', 'external'), keys);
     });
-    const areMissed = async () => (await getObjects(kubectl, 'nodes')).filter(isReady).length === 2 || undefined;
-    await step('Kubernetes notices that they are lost', () => until('two nodes are Ready', 120, areMissed, signal, 2000));
+    const areTwoNotReady = async () => (await getObjects(kubectl, 'nodes')).filter(isReady).length === 2 || undefined;
+    await step('Kubernetes marks both masters NotReady', () => until('two nodes are Ready', 120, areTwoNotReady, signal, 2000));
     const replaced = await step('barque node replace m1,m3', () => barque('node', 'replace', 'm1,m3', '-b', operator.bundle));
     say(`        restored in ${restored.seconds.toFixed(0)} s, both masters replaced in ${replaced.seconds.toFixed(0)} s`);
     await proveFromOutside(stage, cluster);

@@ -24,7 +24,7 @@ export const secrets: Scenario = {
   run: async (stage) => {
     const { lab, step, check, say } = stage;
     const cluster = await prepare(stage);
-    const marked = await step('nodes and operator get secrets that can be recognised', () => markSecrets(stage, cluster));
+    const marked = await step('give the nodes and the operator recognisable secrets', () => markSecrets(stage, cluster));
     const { workspace } = cluster.operator;
     const args = ['-w', workspace, '--secrets', marked.secretsFile, '--passphrase', marked.passphraseFile, '--yes'];
     const output: string[] = [];
@@ -32,33 +32,35 @@ export const secrets: Scenario = {
       startBarque(lab, [...command, ...args], { signal: stage.signal, onText: (text) => output.push(text) }).ended;
 
     const sampler = sample(join(workspace, 'vault.json'));
-    const loud = await plantProcess(lab, marked.canary);
-    const given = ['-f', cluster.operator.specFile, '-b', cluster.operator.bundle];
+    const canaryProcess = await plantProcess(lab, marked.canary);
+    const inputs = ['-f', cluster.operator.specFile, '-b', cluster.operator.bundle];
     // a plan creates the workspace; one password is stored in its vault and given nowhere else afterwards
-    await step('plan, with a passphrase: the vault is encrypted from the first byte', () => planned(barque('plan', ...given)));
+    await step('plan, with a passphrase: the vault is encrypted from the first byte', () =>
+      expectPlanSuccess(barque('plan', ...inputs)),
+    );
     await step('a password is moved into the vault', () => moveIntoVault(workspace, marked));
-    await step('apply, sampled all the while', () => succeeded(barque('apply', ...given)));
+    await step('apply, while all processes are sampled', () => succeeded(barque('apply', ...inputs)));
     await step('verify, status and export', async () => {
       await succeeded(barque('verify'));
-      for (const command of ['status', 'export']) await quiet(lab, [command, ...args], output);
+      for (const command of ['status', 'export']) await runPlainCommand(lab, [command, ...args], output);
     });
-    await loud.end();
+    await canaryProcess.end();
     const sampled = await sampler.stop();
 
-    const keys = await keysIn(workspace, marked.passphrase);
-    const everything = [...marked.marks, ...keys];
+    const keys = await readVaultKeyMarkers(workspace, marked.passphrase);
+    const allMarkers = [...marked.marks, ...keys];
     say(
-      `        ${everything.length} secrets, ${keys.length} of them keys of the cluster, in ${everything.flatMap((m) => m.forms).length} forms`,
+      `        ${allMarkers.length} secrets, ${keys.length} of them keys of the cluster, in ${allMarkers.flatMap((m) => m.forms).length} forms`,
     );
     say(
       `        ${sampled.looks} looks at all processes: ${sampled.seen} different argument lists, environments and vault files`,
     );
 
-    await check('the search finds what is there: a process, a file on a node, keys where they are declared', async () => {
+    await check('the search finds the canary in a process and in a file on a node', async () => {
       // the local ssh that starts it has the same words in its arguments
-      const places = sampled.find([marked.canary]);
+      const locations = sampled.find([marked.canary]);
       assert.ok(
-        places.some((place) => place.startsWith('cmdline of sh:')),
+        locations.some((location) => location.startsWith('cmdline of sh:')),
         'the planted process was not seen',
       );
       await onNode(lab, 'w1', 'cat >/var/tmp/canary', {
@@ -67,17 +69,17 @@ export const secrets: Scenario = {
       assert.deepEqual(await filesOnNode(lab, 'w1', [marked.canary]), ['/var/tmp/canary']);
       await onNode(lab, 'w1', 'rm /var/tmp/canary');
     });
-    await check('no process had any in its arguments or environment, and no vault file was ever plain', () => {
-      assert.deepEqual(sampled.find(everything), []);
+    await check("no secret was in any process's arguments or environment, and the vault was never unencrypted", () => {
+      assert.deepEqual(sampled.find(allMarkers), []);
       return Promise.resolve();
     });
-    await check('nothing that was written to the terminal or as an event has any', () => {
+    await check('no secret is in the terminal output or in an event', () => {
       assert.ok(output.join('').length > 10_000, 'no output was caught');
-      assert.deepEqual(marksIn(output.join(''), everything), []);
+      assert.deepEqual(marksIn(output.join(''), allMarkers), []);
       return Promise.resolve();
     });
-    await check('the workspace: none but in the kubeconfig, whose key is that of the administrator', async () => {
-      const found = await filesBelow(workspace, everything);
+    await check('the only secret in the workspace is the admin key in admin.conf', async () => {
+      const found = await filesBelow(workspace, allMarkers);
       assert.deepEqual([...found.keys()], [cluster.operator.adminConf]);
       assert.deepEqual(new Set(found.get(cluster.operator.adminConf)), new Set(['pki.admin.conf', 'pki.admin.key']));
     });
@@ -92,7 +94,7 @@ export const secrets: Scenario = {
         // a worker has its own key for logging in to the others, and that of its kubelet
         assert.equal(found.length > 2, role === 'master', `keys on ${name}: ${found.join(', ')}`);
       });
-    await check('root of each node logs in to the others; taken back, nothing of it is left', async () => {
+    await check('root can log in between nodes with mutualTrust, and disabling it removes the keys', async () => {
       const login = (from: string, to: string) =>
         onNode(lab, from, `ssh -o BatchMode=yes -o StrictHostKeyChecking=yes root@${to} uname -n`);
       for (const [from, to] of [
@@ -101,8 +103,8 @@ export const secrets: Scenario = {
         ['m2', 'm3'],
       ] as const)
         assert.equal((await login(from, to)).trim(), to);
-      await cluster.operator.writeSpec({ ...specWith(cluster.nodes), mutualTrust: false });
-      const ended = await succeeded(barque('apply', ...given));
+      await cluster.operator.writeSpec({ ...buildSpec(cluster.nodes), mutualTrust: false });
+      const ended = await succeeded(barque('apply', ...inputs));
       // the masters keep the spec too
       const trust = changedSteps(ended).filter((step) => !step.startsWith('hand-over/'));
       assert.deepEqual(trust.sort(), cluster.nodes.map(({ name }) => `trust/${name}`).sort());
@@ -113,7 +115,7 @@ export const secrets: Scenario = {
   },
 };
 
-interface Marked {
+interface MarkedSecrets {
   readonly marks: readonly Mark[];
   /** Placed on purpose, to prove that the search works. */
   readonly canary: Mark;
@@ -124,10 +126,15 @@ interface Marked {
 }
 
 /** Three ways to log in: ops with a password and sudo, root with a key and passphrase (m3), ops with `su -` (w1). */
-async function markSecrets(stage: Stage, { operator, nodes }: Cluster): Promise<Marked> {
+async function markSecrets(stage: Stage, { operator, nodes }: Cluster): Promise<MarkedSecrets> {
   const { lab } = stage;
-  const mark = (name: string) => `mark-${randomBytes(9).toString('hex')}-${name}`;
-  const [ops, root, keyPassphrase, passphrase] = [mark('ops'), mark('root'), mark('key'), mark('vault')];
+  const randomSecret = (name: string) => `mark-${randomBytes(9).toString('hex')}-${name}`;
+  const [ops, root, keyPassphrase, passphrase] = [
+    randomSecret('ops'),
+    randomSecret('root'),
+    randomSecret('key'),
+    randomSecret('vault'),
+  ];
   const directory = await stage.directory();
   const keyFile = join(directory, 'id');
   await run('ssh-keygen', ['-q', '-t', 'ed25519', '-N', '', '-C', 'operator', '-f', keyFile]);
@@ -141,7 +148,7 @@ async function markSecrets(stage: Stage, { operator, nodes }: Cluster): Promise<
   await writeFile(secretsFile, JSON.stringify({ ssh: ops, root, key, 'key-passphrase': keyPassphrase }), { mode: 0o600 });
   const passphraseFile = join(directory, 'passphrase');
   await writeFile(passphraseFile, `${passphrase}\n`, { mode: 0o600 });
-  await operator.writeSpec(specWith(nodes));
+  await operator.writeSpec(buildSpec(nodes));
   return {
     marks: [
       markOfPassword('password of ops', ops),
@@ -151,7 +158,7 @@ async function markSecrets(stage: Stage, { operator, nodes }: Cluster): Promise<
       markOfKey('the operator’s key', key),
       markOfKey('the operator’s key, decrypted', plainKey),
     ],
-    canary: markOfPassword('canary', mark('canary')),
+    canary: markOfPassword('canary', randomSecret('canary')),
     ...{ secretsFile, passphraseFile, passphrase, rootPassword: root },
   };
 }
@@ -159,7 +166,7 @@ async function markSecrets(stage: Stage, { operator, nodes }: Cluster): Promise<
 /** ssh-keygen only accepts a passphrase as an argument, so this runs before the sampling starts. */
 const encryptKey = (file: string, passphrase: string) => run('ssh-keygen', ['-q', '-p', '-P', '', '-N', passphrase, '-f', file]);
 
-function specWith(nodes: readonly LabNode[]) {
+function buildSpec(nodes: readonly LabNode[]) {
   const spec = labSpec(nodes);
   const password = { kind: 'password', secret: 'ssh' } as const;
   const access = {
@@ -171,44 +178,44 @@ function specWith(nodes: readonly LabNode[]) {
     mutualTrust: true,
     access: { user: 'ops', auth: password, become: { kind: 'sudo', secret: 'ssh' } } as const,
     nodes: spec.nodes.map((node) => {
-      const own = node.name === 'm3' || node.name === 'w1' ? { access: access[node.name] } : {};
-      return { ...node, ...own };
+      const nodeAccess = node.name === 'm3' || node.name === 'w1' ? { access: access[node.name] } : {};
+      return { ...node, ...nodeAccess };
     }),
   };
 }
 
 /** Moves root's password from the secrets file into the vault. */
-async function moveIntoVault(workspace: string, { secretsFile, passphrase, rootPassword }: Marked): Promise<void> {
+async function moveIntoVault(workspace: string, { secretsFile, passphrase, rootPassword }: MarkedSecrets): Promise<void> {
   const { vault } = await openWorkspace(workspace);
   await vault.unlock(passphrase);
   await vault.set('root', rootPassword);
-  const given = z.record(z.string(), z.string()).parse(JSON.parse(await readFile(secretsFile, 'utf8')));
-  const others = Object.entries(given).filter(([name]) => name !== 'root');
+  const inputs = z.record(z.string(), z.string()).parse(JSON.parse(await readFile(secretsFile, 'utf8')));
+  const others = Object.entries(inputs).filter(([name]) => name !== 'root');
   await writeFile(secretsFile, JSON.stringify(Object.fromEntries(others)), { mode: 0o600 });
 }
 
-/** A mark for every private key in the vault, also for those in kubeconfigs. */
-async function keysIn(workspace: string, passphrase: string): Promise<Mark[]> {
+/** Returns a marker for every private key in the vault, including those in kubeconfigs. */
+async function readVaultKeyMarkers(workspace: string, passphrase: string): Promise<Mark[]> {
   const { vault } = await openWorkspace(workspace);
   await vault.unlock(passphrase);
   const all = Object.entries(await vault.getAll(await vault.names()));
-  const marks = all.flatMap(([name, secret]) => privateKeysIn(secret).map((pem) => markOfKey(name, pem)));
-  assert.ok(marks.length > 10, 'the vault has next to no keys');
-  return marks;
+  const markers = all.flatMap(([name, secret]) => privateKeysIn(secret).map((pem) => markOfKey(name, pem)));
+  assert.ok(markers.length > 10, 'the vault has next to no keys');
+  return markers;
 }
 
-async function planned(running: Promise<Ended>): Promise<void> {
+async function expectPlanSuccess(running: Promise<Ended>): Promise<void> {
   const { status, stderr } = await running;
   assert.equal(status, 0, stderr);
 }
 
 /** A command that prints no events. */
-async function quiet(lab: Lab, args: readonly string[], output: string[]): Promise<void> {
+async function runPlainCommand(lab: Lab, args: readonly string[], output: string[]): Promise<void> {
   const [file, ...argv] = argvInLab(lab, [process.execPath, program, ...args]);
   output.push(await run(file, argv));
 }
 
-/** A process with a mark in its arguments, to prove that the sampling would notice it. */
+/** Starts a process with a marker in its arguments, to show that the sampler would detect it. */
 async function plantProcess(lab: Lab, { forms }: Mark): Promise<{ end: () => Promise<void> }> {
   const started = await onNode(lab, 'w1', `setsid sh -c 'sleep 3000; : ${forms[0] ?? ''}' >/dev/null 2>&1 & echo $!`);
   const group = started.trim();

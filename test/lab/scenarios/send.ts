@@ -3,7 +3,7 @@ import type { Stage } from './stage.ts';
 
 /** Copies the files of a directory of this machine into a new one on a node. Symbolic links become what they point to. */
 export async function send({ lab, signal }: Stage, directory: string, node: LabNode, to: string): Promise<void> {
-  const carry = 'from=$1; shift; set -o pipefail; tar --create --dereference --directory "$from" . | "$@"';
+  const pipeTar = 'from=$1; shift; set -o pipefail; tar --create --dereference --directory "$from" . | "$@"';
   const unpack = [...sshArgv(lab, node), `mkdir ${to} && tar --extract --directory ${to}`];
-  await inLab(lab, ['bash', '--norc', '-c', carry, 'carry', directory, ...unpack], { signal });
+  await inLab(lab, ['bash', '--norc', '-c', pipeTar, 'carry', directory, ...unpack], { signal });
 }

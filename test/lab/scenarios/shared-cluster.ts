@@ -12,7 +12,7 @@ export interface Sharing<C = Cluster> {
   readonly run: (stage: Stage, cluster: C) => Promise<void>;
 }
 
-/** A scenario that the runner may give a cluster that is already deployed. */
+/** A scenario that can reuse a cluster that is already deployed. */
 export interface SharingScenario<C = Cluster> extends Scenario {
   readonly shares?: Sharing<C>;
 }

@@ -1,4 +1,4 @@
-// Loaded before a program (node --import): its clock is an hour ahead, as an operator's machine may be, or as far as it is told.
+// Preloaded with `node --import`. Sets the process's clock ahead by LAB_CLOCK_AHEAD_MS, by default one hour.
 const ahead = Number(process.env.LAB_CLOCK_AHEAD_MS ?? 3_600_000);
 const Real = Date;
 const now = Real.now.bind(Real);

@@ -6,17 +6,16 @@ import { getObjects, isReady } from './kubectl.ts';
 import { comesBack, type Order, orders } from './power.ts';
 import { proveFromOutside } from './proofs.ts';
 import type { Scenario, Stage } from './stage.ts';
-import { type ClusterInUse, startUsing } from './in-use/cluster-in-use.ts';
+import { type ClusterInUse, lostWrites, startUsing } from './in-use/cluster-in-use.ts';
 import { everyProcess, stateChanges, readClusterState } from './in-use/cluster-state.ts';
-import { lostWrites } from './in-use/lost-writes.ts';
 import { until } from './until.ts';
 
-const part = (name: string, etcd: 'external' | 'stacked', hasStart: boolean, some: readonly Order[]): Scenario => ({
+const part = (name: string, etcd: 'external' | 'stacked', hasStart: boolean, bootOrders: readonly Order[]): Scenario => ({
   name: `shutdown/${name}`,
-  shows: `${etcd} etcd: ${[...(hasStart ? ['barque start'] : []), ...some.map(({ title }) => title)].join('; ')}`,
+  shows: `${etcd} etcd: ${[...(hasStart ? ['barque start'] : []), ...bootOrders.map(({ title }) => title)].join('; ')}`,
   minutes: 35,
-  expectedSeconds: 130 + (hasStart ? 230 : 0) + 230 * some.length,
-  run: (stage) => play(stage, etcd, hasStart, some),
+  expectedSeconds: 130 + (hasStart ? 230 : 0) + 230 * bootOrders.length,
+  run: (stage) => testShutdown(stage, etcd, hasStart, bootOrders),
 });
 
 /** A cluster in use is shut down, and started by Barque or by switching its machines on. */
@@ -31,20 +30,25 @@ export const shutdown: Scenario = {
     part('stacked', 'stacked', true, orders.slice(3)),
   ],
   run: async (stage) => {
-    await play(stage, 'external', true, orders.slice(0, 3));
+    await testShutdown(stage, 'external', true, orders.slice(0, 3));
     await down(stage.lab);
-    await play(stage, 'stacked', true, orders.slice(3));
+    await testShutdown(stage, 'stacked', true, orders.slice(3));
   },
 };
 
-/** @param some the orders in which the machines are then started without Barque */
-async function play(stage: Stage, etcd: 'external' | 'stacked', hasStart: boolean, some: readonly Order[]): Promise<void> {
+/** @param bootOrders the orders in which the machines are then started without Barque */
+async function testShutdown(
+  stage: Stage,
+  etcd: 'external' | 'stacked',
+  hasStart: boolean,
+  bootOrders: readonly Order[],
+): Promise<void> {
   const { lab, step, check } = stage;
   const inUse = await startUsing(stage, await deploy(stage, { etcd, as: 'root' }));
   const { cluster, masters } = inUse;
   try {
     if (hasStart) await shutDownAndStart(inUse);
-    for (const order of some) {
+    for (const order of bootOrders) {
       const baseline = await readClusterState(lab, masters);
       await step('barque shutdown --power-off', () => shutDown(inUse, '--power-off'));
       await check(`without barque start, ${order.title}`, () => comesBack(inUse, order, baseline));
@@ -58,14 +62,14 @@ async function play(stage: Stage, etcd: 'external' | 'stacked', hasStart: boolea
 async function shutDownAndStart(inUse: ClusterInUse): Promise<void> {
   const { stage, cluster, masters, kubectl } = inUse;
   const { lab, step, check, signal } = stage;
-  const pod = await step('a pod that records its termination', () => startRecordingPod(inUse));
+  const pod = await step('start a pod that records its termination', () => startRecordingPod(inUse));
   await kubectl(['cordon', 'm3']);
 
   const before = await readClusterState(lab, masters);
   await step('barque shutdown --power-off: all machines are off', () => shutDown(inUse, '--power-off'));
-  await step('barque start, while they boot', async () => {
+  await step('barque start, while the machines boot', async () => {
     for (const { name } of cluster.nodes) await on(lab, name, { wait: false, signal });
-    await started(inUse);
+    await startCluster(inUse);
   });
   await check('the pod terminated gracefully, and is back with its uid and data', () => pod.isBack());
   await check('the cluster is the same, and no write is lost', async () => {
@@ -79,8 +83,8 @@ async function shutDownAndStart(inUse: ClusterInUse): Promise<void> {
   await kubectl(['uncordon', 'm3']);
 
   await step('barque shutdown, without switching off', () => shutDown(inUse));
-  await step('barque start', () => started(inUse));
-  await check('the pod is the same again', () => pod.isBack());
+  await step('barque start', () => startCluster(inUse));
+  await check('the pod is back again with its UID and data', () => pod.isBack());
 }
 
 async function shutDown({ stage, cluster }: ClusterInUse, ...options: readonly string[]): Promise<void> {
@@ -92,13 +96,13 @@ async function shutDown({ stage, cluster }: ClusterInUse, ...options: readonly s
   await until('all machines are off', 180, areOff, signal);
 }
 
-async function started({ stage, cluster }: ClusterInUse): Promise<void> {
+async function startCluster({ stage, cluster }: ClusterInUse): Promise<void> {
   const ended = await succeeded(cluster.operator.operate(['start']).ended);
   stage.say(`        took ${ended.seconds.toFixed(1)} s; changed ${changedSteps(ended).join(', ')}`);
 }
 
-/** A pod without a controller on w1: its end is noted on the host, and its first start in its own volume. */
-const noting = (image: string) => ({
+/** A bare pod on w1. It records each termination on the host, and its first start in an emptyDir. */
+const recordingPod = (image: string) => ({
   apiVersion: 'v1',
   kind: 'Pod',
   metadata: { name: 'noting', namespace: 'default' },
@@ -135,19 +139,19 @@ async function startRecordingPod({ stage, kubectl }: ClusterInUse): Promise<{ is
     'w1',
     '/opt/barque/bin/ctr -a /run/barque/containerd/containerd.sock -n k8s.io images ls -q | grep /busybox:',
   );
-  await kubectl(['apply', '-f', '-'], { input: dump(noting(images.trim().split('\n')[0] ?? '')) });
-  const own = async () => {
+  await kubectl(['apply', '-f', '-'], { input: dump(recordingPod(images.trim().split('\n')[0] ?? '')) });
+  const readPodIdentity = async () => {
     const [pod] = (await getObjects(kubectl, 'pods', '-n', 'default')).filter(isReady);
     if (pod === undefined) return undefined;
     return `${pod.metadata.uid} ${await kubectl(['-n', 'default', 'exec', 'noting', '--', 'cat', '/own/first'])}`;
   };
-  const first = await until('the pod is Ready', 60, own, signal);
-  let ends = 0;
+  const first = await until('the pod is Ready', 60, readPodIdentity, signal);
+  let terminations = 0;
   return {
     isBack: async () => {
-      assert.equal(await until('the pod is Ready again', 120, own, signal), first);
-      ends += 1;
-      assert.equal(await onNode(lab, 'w1', 'cat /var/noting/noted'), 'ended\n'.repeat(ends));
+      assert.equal(await until('the pod is Ready again', 120, readPodIdentity, signal), first);
+      terminations += 1;
+      assert.equal(await onNode(lab, 'w1', 'cat /var/noting/noted'), 'ended\n'.repeat(terminations));
     },
   };
 }

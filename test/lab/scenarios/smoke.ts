@@ -14,26 +14,26 @@ export const smoke: Scenario = {
   shows: `the default bundle (${defaultVersion}), built through a proxy; three masters and a worker, external etcd, bare nodes, a user with sudo and a password`,
   minutes: 45,
   run: async (stage) => {
-    const cluster = await deploy(stage, { bare: true, bundle: await defaultBundle(stage) });
+    const cluster = await deploy(stage, { bare: true, bundle: await buildDefaultBundle(stage) });
     stage.say(`        deployed ${cluster.version} in ${cluster.ended.seconds.toFixed(0)} s`);
     await proveFromOutside(stage, cluster);
     await applyAgain(stage, cluster.operator);
   },
 };
 
-async function defaultBundle(stage: Stage): Promise<string> {
+async function buildDefaultBundle(stage: Stage): Promise<string> {
   const { lab, step, check, say, signal } = stage;
   const directory = await stage.directory();
   const out = join(directory, 'site.barque');
   const args = ['--key', (await signingKeys(lab, signal)).private, '--cache', join(directory, 'cache'), '-o', out];
-  await behindProxy(stage, async ({ env, mirrors, asked }) => {
+  await behindProxy(stage, async ({ env, mirrors, asked: requestedHosts }) => {
     await check('a program that differs from its pinned digest is refused, although its checksum file agrees', async () => {
       const { status, stdout } = await startBuild(args, env).ended;
       assert.notEqual(status, 0);
       assert.match(stdout, /"code":"build\.corrupt"/);
     });
     const built = await step('barque bundle build, through the proxy', () => build(stage, args, { ...env, ...mirrors }));
-    say(`        ${figures(built)}; from ${[...asked].sort().join(', ')}`);
+    say(`        ${figures(built)}; from ${[...requestedHosts].sort().join(', ')}`);
   });
   return out;
 }

@@ -12,20 +12,20 @@ export interface Scenario {
   readonly minutes: number;
   /** How long it is estimated to take, until a pass is recorded. */
   readonly expectedSeconds?: number;
-  /** Shorter scenarios, named `NAME/PART`, that together have its checks. Rounds play these in its place. */
+  /** Shorter scenarios, named `NAME/PART`, that together have the same checks. A round runs these instead. */
   readonly parts?: readonly Scenario[];
   /** Whether the programs that it needs besides those of the default version are already built. */
   readonly isCached?: (lab: Lab) => Promise<boolean>;
-  /** What is missing on this machine besides the requirements for nodes and the kit; undefined if everything is there. */
+  /** Names an additional prerequisite that is missing on this machine; undefined if there is none. */
   readonly lacks?: () => Promise<string | undefined>;
   readonly run: (stage: Stage) => Promise<void>;
 }
 
-/** What a scenario uses to report its results. */
+/** The context of a running scenario: its lab, its steps and checks, and its output. */
 export interface Stage {
   readonly lab: Lab;
   readonly signal: AbortSignal;
-  /** Reports what was measured. */
+  /** Prints a measurement, which is recorded in results.json. */
   readonly say: (line: string) => void;
   /** Prints a line that is not recorded. */
   readonly progress: (line: string) => void;
@@ -52,23 +52,26 @@ export interface OpenStage extends Stage {
   readonly close: () => Promise<void>;
 }
 
-/** @param tell is told how each step ended; `say` of the stage is told what the scenario measured. */
-export function openStage(signal: AbortSignal, tell: (line: string) => void, say = tell): OpenStage {
+/**
+ * @param print receives the outcome of each step
+ * @param say receives the scenario's measurements
+ */
+export function openStage(signal: AbortSignal, print: (line: string) => void, say = print): OpenStage {
   const directories: string[] = [];
   const missed: string[] = [];
   let failures = 0;
-  const timed = async <T>(title: string, work: () => Promise<T>): Promise<T> => {
+  const runStep = async <T>(title: string, work: () => Promise<T>): Promise<T> => {
     const from = performance.now();
     const seconds = () => `${((performance.now() - from) / 1000).toFixed(1)} s`;
     try {
       signal.throwIfAborted();
       const result = await work();
-      tell(`  ok    ${title} (${seconds()})`);
+      print(`  ok    ${title} (${seconds()})`);
       return result;
     } catch (error) {
       failures++;
-      tell(`  FAIL  ${title} (${seconds()})`);
-      for (const line of reasonOf(error).split('\n').slice(0, 60)) tell(`        ${line.slice(0, 400)}`);
+      print(`  FAIL  ${title} (${seconds()})`);
+      for (const line of formatCauses(error).split('\n').slice(0, 60)) print(`        ${line.slice(0, 400)}`);
       throw new Told(title, { cause: error });
     }
   };
@@ -76,10 +79,10 @@ export function openStage(signal: AbortSignal, tell: (line: string) => void, say
     lab: labFromEnvironment(),
     signal,
     say,
-    progress: tell,
-    step: timed,
+    progress: print,
+    step: runStep,
     check: async (title, work) => {
-      await timed(title, work).catch((error: unknown) => {
+      await runStep(title, work).catch((error: unknown) => {
         if (!(error instanceof Told) || signal.aborted) throw error;
       });
     },
@@ -92,7 +95,7 @@ export function openStage(signal: AbortSignal, tell: (line: string) => void, say
       const line = `${what}: ${measuredMs.toFixed(0)} ms, budget ${limitMs} ms`;
       const isMet = measuredMs <= limitMs;
       if (!isMet) missed.push(line);
-      tell(`  ${isMet ? 'ok   ' : 'MISS '} ${line}`);
+      print(`  ${isMet ? 'ok   ' : 'MISS '} ${line}`);
     },
     failures: () => failures,
     missed: () => missed,
@@ -103,7 +106,7 @@ export function openStage(signal: AbortSignal, tell: (line: string) => void, say
 }
 
 /** The message of an error and of its causes, without a stack trace: the cluster failed, not this program. */
-function reasonOf(error: unknown): string {
+function formatCauses(error: unknown): string {
   if (!(error instanceof Error)) return String(error);
-  return error.cause === undefined ? error.message : `${error.message}\n${reasonOf(error.cause)}`;
+  return error.cause === undefined ? error.message : `${error.message}\n${formatCauses(error.cause)}`;
 }

@@ -22,34 +22,34 @@ export const tenYears: Scenario = {
     });
     const { operator, nodes, version } = cluster;
     const certificates = { validity: terms['years-10'] };
-    const specOf = (of: typeof nodes) => ({ ...labSpec(of, { kubernetes: version }), certificates });
-    await operator.writeSpec(specOf(nodes));
+    const buildSpec = (specNodes: typeof nodes) => ({ ...labSpec(specNodes, { kubernetes: version }), certificates });
+    await operator.writeSpec(buildSpec(nodes));
     await step(`apply: ${nodes.length} nodes, certificates for ten years`, () => succeeded(operator.run('apply')));
     const all = await list(lab);
-    await operator.writeSpec(specOf(all));
-    await step('one more worker', () => succeeded(operator.run('apply')));
+    await operator.writeSpec(buildSpec(all));
+    await step('add a worker', () => succeeded(operator.run('apply')));
 
     await check('barque certs list: every certificate is valid for 3640 days or more', async () => {
       const found = await certificatesOf(stage, cluster);
-      const wrong = [...found].filter(
+      const invalid = [...found].filter(
         ([, { certificate }]) =>
           certificate?.length !== 'as-specified' || Date.parse(certificate.notAfter) < Date.now() + 3640 * DAY,
       );
-      assert.deepEqual(wrong, []);
+      assert.deepEqual(invalid, []);
     });
     for (const { name } of all)
-      await check(`${name}: so is every certificate that is found in its files`, () => certificatesLast(stage, name));
+      await check(`${name}: every certificate on disk is valid for 3640 days or more`, () => assertLongValidity(stage, name));
     await proveFromOutside(stage, { ...cluster, nodes: all });
     await applyAgain(stage, operator);
   },
 };
 
-/** Files with certificates; those that a kubelet has replaced are kept beside the present one, which a link leads to. */
+/** Prints all certificates on a node, except the kubelet's superseded ones, which stay beside the current one. */
 const find =
   "find -L /etc/kubernetes /etc/etcd /etc/barque /var/lib/kubelet/pki -type f ! -name 'kubelet-client-2*' ! -name kubelet-client-first.pem 2>/dev/null | sort | while read -r file; do " +
   `sed -nE -e '/BEGIN CERT/,/END CERT/p' -e 's/^ *client-certificate-data: *"?([^" ]*)"?$/data \\1/p' "$file" | sed "s|^-----BEGIN|file $file\\n&|; s|^data|file $file\\ndata|"; done`;
 
-async function certificatesLast({ lab, say }: Stage, name: string): Promise<void> {
+async function assertLongValidity({ lab, say }: Stage, name: string): Promise<void> {
   const text = await onNode(lab, name, find);
   const found = text
     .split(/^file /m)
@@ -60,9 +60,9 @@ async function certificatesLast({ lab, say }: Stage, name: string): Promise<void
       return { file, certificate: new X509Certificate(data === undefined ? lines.join('\n') : Buffer.from(data, 'base64')) };
     });
   assert.ok(found.length >= 3, text);
-  const early = found.filter(({ certificate }) => Date.parse(certificate.validTo) < Date.now() + 3640 * DAY);
+  const expiringEarly = found.filter(({ certificate }) => Date.parse(certificate.validTo) < Date.now() + 3640 * DAY);
   assert.deepEqual(
-    early.map(({ file, certificate }) => `${file} ${certificate.validTo}`),
+    expiringEarly.map(({ file, certificate }) => `${file} ${certificate.validTo}`),
     [],
   );
   say(`        ${found.length} certificates`);

@@ -1,17 +1,20 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 
-/** Repeats `look` until it returns something. @throws after this many seconds, with the last error */
+/**
+ * Calls `poll` until it returns a value.
+ * @throws after this many seconds, with the last error
+ */
 export async function until<T>(
   what: string,
   seconds: number,
-  look: () => Promise<T | undefined>,
+  poll: () => Promise<T | undefined>,
   signal?: AbortSignal,
   pauseMs = 500,
 ): Promise<T> {
   const deadline = performance.now() + seconds * 1000;
   for (;;) {
     let cause: unknown;
-    const found = await look().catch((error: unknown) => {
+    const found = await poll().catch((error: unknown) => {
       cause = error;
       return undefined;
     });

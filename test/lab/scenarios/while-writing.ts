@@ -10,15 +10,15 @@ import type { Stage } from './stage.ts';
 import { until } from './until.ts';
 import { describeDowntime, startWriters, type Writer } from './writer.ts';
 
-/** So many writes of each kind show the cluster before the operation. */
+/** The number of writes of each kind that measure the idle cluster before the operation. */
 const idleWrites = 15;
 
-/** What is known of an operation that has ended. */
+/** The result of a finished operation. */
 type Done = Pick<Ended, 'seconds' | 'events'>;
 
 /**
- * A step during which a client writes through the endpoint, on new connections and on one that it keeps. Fails if an acknowledged write is
- * lost. Also returns the longest downtime, which has a budget.
+ * Runs a step while a client writes through the endpoint, on new connections and on a reused one. Fails if an acknowledged write is
+ * lost. Also returns the longest downtime (`awayMs`), which has a budget.
  */
 export const whileWriting = <T extends Done>(
   stage: Stage,
@@ -31,25 +31,25 @@ export const whileWriting = <T extends Done>(
     const kubectl = await kubectlOutside(stage, operator, version);
     const namespace = `written-${randomUUID()}`;
     await kubectl(['create', 'namespace', namespace]);
-    const stopMoving = await serveFirst(stage.lab);
+    const stopPrioritizing = await serveFirst(stage.lab);
     const writers = Object.entries(startWriters(stage.lab, operator.adminConf, namespace));
     const all = writers.map(([, writer]) => writer);
-    const hasBegun = () => Promise.resolve(all.every((writer) => acknowledged(writer).length >= idleWrites) || undefined);
-    let begun = 0;
-    const ended = await until('the client writes', 60, hasBegun, stage.signal)
+    const hasIdleWrites = () => Promise.resolve(all.every((writer) => acknowledged(writer).length >= idleWrites) || undefined);
+    let startedAt = 0;
+    const ended = await until('the client writes', 60, hasIdleWrites, stage.signal)
       .then(() => {
-        begun = now();
+        startedAt = now();
         return run();
       })
-      .finally(() => Promise.all([stopMoving(), ...all.map((writer) => writer.stop())]));
+      .finally(() => Promise.all([stopPrioritizing(), ...all.map((writer) => writer.stop())]));
     stage.say(`        ${title}: ${ended.seconds.toFixed(0)} s`);
     for (const [kind, writer] of writers)
       stage.say(
-        `        ${kind} connections: idle ${idleMs(writer, begun).toFixed(0)} ms; ${describeDowntime(writer, ended.events)}`,
+        `        ${kind} connections: idle ${idleMs(writer, startedAt).toFixed(0)} ms; ${describeDowntime(writer, ended.events)}`,
       );
-    const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
+    const stored = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
     assert.deepEqual(
-      all.flatMap(acknowledged).filter((name) => !there.has(`configmap/${name}`)),
+      all.flatMap(acknowledged).filter((name) => !stored.has(`configmap/${name}`)),
       [],
       'acknowledged writes were lost',
     );
@@ -61,4 +61,4 @@ export const whileWriting = <T extends Done>(
 const acknowledged = ({ writes }: Writer): string[] => writes.filter(({ ok }) => ok).map(({ name }) => name);
 
 /** The longest time without a successful write before the operation began. */
-const idleMs = ({ writes }: Writer, begun: number): number => outage(writes, 'write', writes[0]?.sent ?? 0, begun).awayMs;
+const idleMs = ({ writes }: Writer, startedAt: number): number => outage(writes, 'write', writes[0]?.sent ?? 0, startedAt).awayMs;

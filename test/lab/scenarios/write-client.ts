@@ -11,7 +11,7 @@ const clients = await Promise.all(
 );
 
 let n = 0;
-const begun = now();
+const startedAt = now();
 async function write(): Promise<void> {
   const client = clients[n % clients.length];
   if (client === undefined) return;
@@ -22,10 +22,10 @@ async function write(): Promise<void> {
   process.stdout.write(`${JSON.stringify(written)}\n`);
 }
 /** The next write is sent on time, even if this one is late. */
-function beat(): void {
+function tick(): void {
   n++;
   void write();
-  next = setTimeout(beat, begun + n * writePeriodMs - now());
+  next = setTimeout(tick, startedAt + n * writePeriodMs - now());
 }
-let next = setTimeout(beat, 0);
+let next = setTimeout(tick, 0);
 process.stdin.resume().once('end', () => clearTimeout(next));

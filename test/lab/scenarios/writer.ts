@@ -28,9 +28,12 @@ type Connections = 'new' | 'reused';
 
 /** Starts a client that writes every 100 ms. */
 export const startWriter = (lab: Lab, kubeconfig: string, namespace: string): Writer =>
-  writing(lab, kubeconfig, namespace, ['new'])('new');
+  spawnWriter(lab, kubeconfig, namespace, ['new'])('new');
 
-/** Starts a client that writes every 100 ms, in turns on a new connection and on one that is kept: two writers. @param from as `inNetworkOf` returns it */
+/**
+ * Starts a client that writes every 100 ms, alternating between new connections and a reused one. Returns a writer for each.
+ * @param from a command prefix that enters a node's network namespace
+ */
 export function startWriters(
   lab: Lab,
   kubeconfig: string,
@@ -38,19 +41,19 @@ export function startWriters(
   from: readonly string[] = [],
   connections: readonly Connections[] = ['new', 'reused'],
 ): Readonly<Record<Connections, Writer>> {
-  const writer = writing(lab, kubeconfig, namespace, connections, from);
+  const writer = spawnWriter(lab, kubeconfig, namespace, connections, from);
   return { new: writer('new'), reused: writer('reused') };
 }
 
-function writing(
+function spawnWriter(
   lab: Lab,
   kubeconfig: string,
   namespace: string,
   connections: readonly Connections[],
   from: readonly string[] = [],
-): (of: Connections) => Writer {
+): (kind: Connections) => Writer {
   const script = join(import.meta.dirname, 'write-client.ts');
-  // a client that has to wait for a processor would measure its own silence
+  // a client that has to wait for a CPU would count that as downtime
   const [file, ...args] = argvInLab(lab, [
     ...from,
     'nice',
@@ -71,15 +74,15 @@ function writing(
     const write = written.parse(JSON.parse(line));
     all[write.name.startsWith('new') ? 'new' : 'reused'].push(write);
   });
-  return (of) => {
-    const writes = all[of];
+  return (kind) => {
+    const writes = all[kind];
     return {
       writes,
       away: () => outage(writes, 'write', writes[0]?.sent ?? 0, writes.at(-1)?.sent ?? 0),
       reasons: () => {
         const counts = new Map<string, number>();
-        for (const { ok, why } of writes) if (!ok) counts.set(why, (counts.get(why) ?? 0) + 1);
-        return [...counts].map(([why, times]) => `${times} x ${why}`);
+        for (const { ok, why: reason } of writes) if (!ok) counts.set(reason, (counts.get(reason) ?? 0) + 1);
+        return [...counts].map(([reason, times]) => `${times} x ${reason}`);
       },
       stop: async () => {
         child.stdin.end();
@@ -91,9 +94,9 @@ function writing(
 
 /** The longest time without a successful write, the last event of the run before it, and the errors. */
 export function describeDowntime(writer: Writer, events: readonly RunEvent[]): string {
-  const { awayMs, since, failed, sent } = writer.away();
-  const why = failed === 0 ? '' : `: ${writer.reasons().join(', ')}`;
+  const { awayMs: downtimeMs, since, failed, sent } = writer.away();
+  const reason = failed === 0 ? '' : `: ${writer.reasons().join(', ')}`;
   const before = events.findLast(({ at, type }) => at <= since && type !== 'step-progress' && type !== 'step-output');
   const after = before === undefined ? '' : `, ${((since - before.at) / 1000).toFixed(1)} s after ${JSON.stringify(before)}`;
-  return `away ${awayMs.toFixed(0)} ms at most${after}; ${failed} of ${sent} writes failed${why}`;
+  return `away ${downtimeMs.toFixed(0)} ms at most${after}; ${failed} of ${sent} writes failed${reason}`;
 }

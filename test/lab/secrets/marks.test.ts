@@ -5,7 +5,7 @@ import { newKeyPair } from '../../../electron/engine/ssh/ssh-key-pair.ts';
 import { markOfKey, markOfPassword, marksIn } from './marks.ts';
 
 const base64 = (text: string) => Buffer.from(text).toString('base64');
-const shown: readonly (readonly [string, (secret: string) => string])[] = [
+const encodings: readonly (readonly [string, (secret: string) => string])[] = [
   ['as it is', (secret) => secret],
   ['in base64', base64],
   ['in base64 after a byte', (secret) => base64(`:${secret}`)],
@@ -13,16 +13,16 @@ const shown: readonly (readonly [string, (secret: string) => string])[] = [
   ['in base64url', (secret) => Buffer.from(`>?${secret}`).toString('base64url')],
 ];
 
-describe('searching for a marked password', () => {
-  const marks = [markOfPassword('ssh', 'mark-5f3a9c-ssh?>~'), markOfPassword('sudo', 'mark-5f3a9c-sudo')];
-  it.each([...shown, ['in hexadecimal', (secret: string) => Buffer.from(secret).toString('hex')] as const])(
+describe('searching for a password marker', () => {
+  const markers = [markOfPassword('ssh', 'mark-5f3a9c-ssh?>~'), markOfPassword('sudo', 'mark-5f3a9c-sudo')];
+  it.each([...encodings, ['in hexadecimal', (secret: string) => Buffer.from(secret).toString('hex')] as const])(
     'finds it %s',
-    (_, as) => {
-      expect(marksIn(`before ${as('mark-5f3a9c-ssh?>~')} after`, marks)).toEqual(['ssh']);
+    (_, encode) => {
+      expect(marksIn(`before ${encode('mark-5f3a9c-ssh?>~')} after`, markers)).toEqual(['ssh']);
     },
   );
   it('finds nothing in other text', () => {
-    expect(marksIn('mark-5f3a9c', marks)).toEqual([]);
+    expect(marksIn('mark-5f3a9c', markers)).toEqual([]);
   });
 });
 
@@ -33,13 +33,20 @@ describe.each([
 ] as const)("searching for a %s key in OpenSSH's format", (_, generate) => {
   const pair = generate();
   const other = generate();
-  const mark = [markOfKey('operator', pair.private)];
-  it.each([...shown, ['joined into one line', (key: string) => key.replaceAll('\n', '')] as const])('finds it %s', (_, as) => {
-    expect(marksIn(as(pair.private), mark)).toEqual(['operator']);
-  });
+  const markers = [markOfKey('operator', pair.private)];
+  it.each([...encodings, ['joined into one line', (key: string) => key.replaceAll('\n', '')] as const])(
+    'finds it %s',
+    (_, encode) => {
+      expect(marksIn(encode(pair.private), markers)).toEqual(['operator']);
+    },
+  );
   it('does not match its public part or another key', () => {
-    const halves = [0, 1, 2].map((n) => Buffer.concat([Buffer.alloc(n), Buffer.from(pair.public.split(' ')[1] ?? '', 'base64')]));
-    expect(marksIn([pair.public, ...halves.map((half) => half.toString('base64')), other.private].join('\n'), mark)).toEqual([]);
+    const publicKeyBytes = [0, 1, 2].map((n) =>
+      Buffer.concat([Buffer.alloc(n), Buffer.from(pair.public.split(' ')[1] ?? '', 'base64')]),
+    );
+    expect(
+      marksIn([pair.public, ...publicKeyBytes.map((bytes) => bytes.toString('base64')), other.private].join('\n'), markers),
+    ).toEqual([]);
   });
 });
 
@@ -50,20 +57,20 @@ describe.each([
 ] as const)('searching for an %s key', (_, generate) => {
   const { privateKey, publicKey } = generate();
   const pem = privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
-  const mark = [markOfKey('ca', pem)];
+  const markers = [markOfKey('ca', pem)];
   const inOneLine = pem.replace(/-----[^-]*-----|\n/g, '');
 
   it.each([
-    ...shown,
+    ...encodings,
     ['joined into one line', () => inOneLine] as const,
     ['quoted in JSON', (key: string) => JSON.stringify({ key })] as const,
-  ])('finds it %s', (_, as) => {
-    expect(marksIn(as(pem), mark)).toEqual(['ca']);
+  ])('finds it %s', (_, encode) => {
+    expect(marksIn(encode(pem), markers)).toEqual(['ca']);
   });
 
   it('does not match its public parts', () => {
     const spki = publicKey.export({ type: 'spki', format: 'der' });
     const certificate = [0, 1, 2].map((n) => Buffer.concat([Buffer.alloc(n), spki]).toString('base64'));
-    expect(marksIn(certificate.join('\n'), mark)).toEqual([]);
+    expect(marksIn(certificate.join('\n'), markers)).toEqual([]);
   });
 });

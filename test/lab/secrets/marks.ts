@@ -21,7 +21,7 @@ export const markOfPassword = (name: string, password: string): Mark => ({
  * private part is used, because the rest is also in the certificate.
  */
 export function markOfKey(name: string, pem: string): Mark {
-  const body = bodyOf(pem);
+  const body = pemBody(pem);
   const [from, to] = privateRange(pem, body.length);
   const lines = pem.split('\n').filter((line) => line !== '' && !line.startsWith('-----'));
   const inLines: string[] = [];
@@ -31,16 +31,22 @@ export function markOfKey(name: string, pem: string): Mark {
     if (piece.length >= pieceLength) inLines.push(piece.slice(0, pieceLength));
     at += line.length;
   }
-  const joined = [body.slice(from, from + pieceLength), body.slice(to - pieceLength, to), ...borders(body, lines, from, to)];
-  const again = lines.filter((_, i) => i === Math.floor(lines.length / 2)).flatMap((line) => base64Forms(line.slice(0, 48)));
+  const joined = [
+    body.slice(from, from + pieceLength),
+    body.slice(to - pieceLength, to),
+    ...lineBreakPieces(body, lines, from, to),
+  ];
+  const doubleEncoded = lines
+    .filter((_, i) => i === Math.floor(lines.length / 2))
+    .flatMap((line) => base64Forms(line.slice(0, 48)));
   const bytes = Buffer.from(body, 'base64').subarray(Math.ceil((from * 3) / 4), Math.floor((to * 3) / 4));
-  return { name, forms: distinct([...inLines, ...joined, ...again, bytes.subarray(0, 16).toString('hex')]) };
+  return { name, forms: distinct([...inLines, ...joined, ...doubleEncoded, bytes.subarray(0, 16).toString('hex')]) };
 }
 
-const bodyOf = (pem: string): string => pem.replace(/-----[^-]*-----|\s/g, '');
+const pemBody = (pem: string): string => pem.replace(/-----[^-]*-----|\s/g, '');
 
 /** Parts that only occur if the lines were joined. */
-function borders(body: string, lines: readonly string[], from: number, to: number): string[] {
+function lineBreakPieces(body: string, lines: readonly string[], from: number, to: number): string[] {
   const width = lines[0]?.length ?? 0;
   const pieces: string[] = [];
   for (let at = width; at < body.length; at += width)
@@ -54,7 +60,7 @@ function privateRange(pem: string, length: number): [from: number, to: number] {
   const { d, p } = privateNumbers(pem);
   // an encrypted OpenSSH key begins with its unencrypted public part
   if (d === undefined) return [Math.ceil(length * 0.65), length];
-  const bytes = Buffer.from(bodyOf(pem), 'base64');
+  const bytes = Buffer.from(pemBody(pem), 'base64');
   // in an RSA key everything from the private exponent on is private: d, p, q and the derived values
   const secret = Buffer.from(d, 'base64url');
   const at = bytes.indexOf(secret);
@@ -81,6 +87,6 @@ function base64Forms(text: string): string[] {
 
 const distinct = (forms: readonly string[]): string[] => [...new Set(forms)].filter((form) => form.length >= 12);
 
-/** The names of the marks that occur in a text in any form. */
-export const marksIn = (text: string, marks: readonly Mark[]): string[] =>
-  marks.filter(({ forms }) => forms.some((form) => text.includes(form))).map(({ name }) => name);
+/** The names of the markers that occur in a text in any form. */
+export const marksIn = (text: string, markers: readonly Mark[]): string[] =>
+  markers.filter(({ forms }) => forms.some((form) => text.includes(form))).map(({ name }) => name);

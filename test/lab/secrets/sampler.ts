@@ -9,8 +9,8 @@ export interface Sampled {
   readonly looks: number;
   /** The number of different argument lists, environments and files. */
   readonly seen: number;
-  /** Where marks were found: `cmdline of node`, with the names of the marks. */
-  find(marks: readonly Mark[]): readonly string[];
+  /** Lists where markers were found, such as `cmdline of node`, with the markers' names. */
+  find(markers: readonly Mark[]): readonly string[];
 }
 
 /**
@@ -19,16 +19,16 @@ export interface Sampled {
  */
 export function sample(files: string, everyMs = 100): { stop: () => Promise<Sampled> } {
   const stopping = new AbortController();
-  const seen = new Map<string, string>();
-  let looks = 0;
-  const look = async () => {
-    looks++;
+  const sourcesByText = new Map<string, string>();
+  let sampleCount = 0;
+  const takeSample = async () => {
+    sampleCount++;
     const pids = (await readdir('/proc')).filter((name) => /^\d+$/.test(name) && name !== String(process.pid));
     await Promise.all(
       pids.flatMap((pid) =>
         ['cmdline', 'environ'].map(async (what) => {
           const text = await readFile(`/proc/${pid}/${what}`, 'latin1').catch(() => '');
-          if (text !== '' && !seen.has(text)) seen.set(text, `${what} of ${await nameOf(pid)}`);
+          if (text !== '' && !sourcesByText.has(text)) sourcesByText.set(text, `${what} of ${await readProcessName(pid)}`);
         }),
       ),
     );
@@ -37,25 +37,25 @@ export function sample(files: string, everyMs = 100): { stop: () => Promise<Samp
       const path = join(directory, name);
       if (!path.startsWith(files)) continue;
       const text = await readFile(path, 'latin1').catch(() => '');
-      if (text !== '' && !seen.has(text)) seen.set(text, path);
+      if (text !== '' && !sourcesByText.has(text)) sourcesByText.set(text, path);
     }
   };
-  const looking = (async () => {
+  const sampling = (async () => {
     while (!stopping.signal.aborted) {
-      await look();
+      await takeSample();
       await wait(everyMs, undefined, { signal: stopping.signal }).catch(() => undefined);
     }
   })();
   return {
     stop: async () => {
       stopping.abort();
-      await looking;
+      await sampling;
       return {
-        looks,
-        seen: seen.size,
-        find: (marks) =>
-          [...seen].flatMap(([text, where]) => {
-            const names = marksIn(text, marks);
+        looks: sampleCount,
+        seen: sourcesByText.size,
+        find: (markers) =>
+          [...sourcesByText].flatMap(([text, where]) => {
+            const names = marksIn(text, markers);
             return names.length === 0 ? [] : [`${where}: ${names.join(', ')}`];
           }),
       };
@@ -63,7 +63,7 @@ export function sample(files: string, everyMs = 100): { stop: () => Promise<Samp
   };
 }
 
-const nameOf = (pid: string): Promise<string> =>
+const readProcessName = (pid: string): Promise<string> =>
   readFile(`/proc/${pid}/comm`, 'utf8').then(
     (name) => name.trim(),
     () => pid,

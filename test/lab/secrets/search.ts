@@ -19,29 +19,26 @@ export const declaredPaths: readonly RegExp[] = [
 ];
 
 /** Paths that are not files of a node, or another view of files that are searched elsewhere. */
-const leftOut = ['/proc', '/sys', '/dev', '/run/barque/containerd/io.containerd.runtime.v2.task/*/*/rootfs'];
+const excludedPaths = ['/proc', '/sys', '/dev', '/run/barque/containerd/io.containerd.runtime.v2.task/*/*/rootfs'];
 
-/**
- * All files of a node that contain any of these marks. Their forms are sent to the node's memory through stdin, and removed
- * afterwards.
- */
-export async function filesOnNode(lab: Lab, node: string, marks: readonly Mark[], signal?: AbortSignal): Promise<string[]> {
+/** Finds the files of a node that contain any of these markers. The patterns go to a tmpfs by stdin, and are removed afterwards. */
+export async function filesOnNode(lab: Lab, node: string, markers: readonly Mark[], signal?: AbortSignal): Promise<string[]> {
   const forms = '/dev/shm/forms';
-  const skip = leftOut.map((path) => `-path '${path}'`).join(' -o ');
+  const skip = excludedPaths.map((path) => `-path '${path}'`).join(' -o ');
   const search = `find / \\( ${skip} \\) -prune -o -type f -print0 | LC_ALL=C xargs -0 -r grep -laFs -f ${forms} --`;
-  const input = marks.flatMap((mark) => mark.forms).join('\n');
+  const input = markers.flatMap((marker) => marker.forms).join('\n');
   const command = `umask 077; cat >${forms}; ${search}; rm -f ${forms}`;
   const found = await onNode(lab, node, command, { input: `${input}\n`, ...(signal && { signal }) });
   return found.split('\n').filter(Boolean).sort();
 }
 
-/** All files below a directory of this machine that contain marks, with the names of these. */
-export async function filesBelow(directory: string, marks: readonly Mark[]): Promise<Map<string, readonly string[]>> {
+/** Finds the files in a local directory that contain markers, with the markers' names. */
+export async function filesBelow(directory: string, markers: readonly Mark[]): Promise<Map<string, readonly string[]>> {
   const entries = await readdir(directory, { recursive: true, withFileTypes: true });
   const found = new Map<string, readonly string[]>();
   for (const entry of entries.filter((one) => one.isFile())) {
     const path = join(entry.parentPath, entry.name);
-    const names = marksIn(await readFile(path, 'latin1'), marks);
+    const names = marksIn(await readFile(path, 'latin1'), markers);
     if (names.length > 0) found.set(path, names);
   }
   return found;

@@ -36,7 +36,7 @@ export const addOns: Scenario = {
   run: async (stage) => {
     const { step, check, lab, signal } = stage;
     const cluster = await prepare(stage, { masters: 1 });
-    const bundle = await step('one signed file with the add-ons and a chart', () => packBundle(stage, cluster));
+    const bundle = await step('pack a signed bundle with the add-ons and a chart', () => packBundle(stage, cluster));
     const operator = cluster.operator.with({ bundle });
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     const apply = async (pool: string, says: string, more: Pick<Spec, 'applications' | 'runtime'> = {}) => {
@@ -49,8 +49,8 @@ export const addOns: Scenario = {
       await operator.writeSpec({ ...labSpec(cluster.nodes), ...more, applications });
       await succeeded(operator.run('apply'));
     };
-    const shows = (service: string, text: string, pool: RegExp, host = 'page.example') => {
-      const opens = async () => {
+    const assertPageServes = (service: string, text: string, pool: RegExp, host = 'page.example') => {
+      const isServed = async () => {
         const address = await kubectl([
           'get',
           'service',
@@ -64,16 +64,16 @@ export const addOns: Scenario = {
         const fetch = ['curl', '--silent', '--fail', '--noproxy', '*', '--max-time', '2', '--header', `Host: ${host}`];
         return (assert.equal(await inLab(lab, [...fetch, `http://${address}/`]), text), true);
       };
-      return until(`the page at ${host}`, 60, opens, signal);
+      return until(`the page at ${host}`, 60, isServed, signal);
     };
 
     await step('each node enables a firewall', () => Promise.all(cluster.nodes.map((node) => raise(stage, node, 'nftables'))));
-    await step('apply with volumes, addresses and the chart', () => apply(`${networks[0]}.200/32`, 'one'));
-    await step('the page opens from outside, at the address of the pool', () => shows('page', 'one\n', /\.200$/));
-    await step('it is in the directory of the spec', async () => {
+    await step('apply with local-path, MetalLB and the chart', () => apply(`${networks[0]}.200/32`, 'one'));
+    await step("the page is served at the pool's LoadBalancer address", () => assertPageServes('page', 'one\n', /\.200$/));
+    await step('the volume is in the directory that the spec names', async () => {
       assert.equal(await onNode(lab, 'w1', 'cat /data/volumes/*/index.html'), 'one\n');
     });
-    await step('the speakers know each other', async () => {
+    await step('the MetalLB speakers have joined each other', async () => {
       const logs = await kubectl(['logs', '-n', 'metallb-system', '-l', 'component=speaker', '--tail=-1']);
       assert.equal(logs.match(/"node event":"NodeJoin"/g)?.length, cluster.nodes.length ** 2, logs);
     });
@@ -83,16 +83,23 @@ export const addOns: Scenario = {
         runtime: { kind: 'containerd', classes: { other: `${layout.bin}/runc` } },
       }),
     );
-    await step('the new pod has what the first one wrote, at a new address', () => shows('page', 'one\ntwo\n', /\.20[12]$/));
-    await check('the page opens through the gateway, by a route and by an Ingress', async () => {
+    await step("the new pod has the first pod's data, at a new address", () =>
+      assertPageServes('page', 'one\ntwo\n', /\.20[12]$/),
+    );
+    await check('the gateway serves the page, by an HTTPRoute and by an Ingress', async () => {
       await kubectl(['apply', '-f', '-'], { input: yaml(...routes) });
-      for (const host of ['route.example', 'ingress.example']) await shows('gateway', 'one\ntwo\n', /\.20[12]$/, host);
+      for (const host of ['route.example', 'ingress.example']) await assertPageServes('gateway', 'one\ntwo\n', /\.20[12]$/, host);
     });
-    await check('kubectl top knows every node', async () => {
-      const known = async () => (assert.equal((await kubectl(['top', 'nodes', '--no-headers'])).match(/\dMi/g)?.length, 2), true);
-      await until('the use of both nodes', 60, known, signal);
+    await check('kubectl top lists every node', async () => {
+      const hasMetrics = async () => (
+        assert.equal((await kubectl(['top', 'nodes', '--no-headers'])).match(/\dMi/g)?.length, 2),
+        true
+      );
+      await until('metrics of both nodes', 60, hasMetrics, signal);
     });
-    await check('Prometheus has figures of the API server, the kubelets and their containers', () => monitored(stage, kubectl));
+    await check('Prometheus scrapes the API server, the kubelets and their containers', () =>
+      checkPrometheusTargets(stage, kubectl),
+    );
     await check('a pod runs in the RuntimeClass', async () => {
       const image = await kubectl(['get', 'deployment', 'page', '-o', 'jsonpath={..image}']);
       const overrides = JSON.stringify({ spec: { runtimeClassName: 'other' } });
@@ -105,9 +112,9 @@ export const addOns: Scenario = {
       assert.match(await onNode(lab, 'm1', loaded), /^124\n.*__start_helm helm\n$/);
     });
     await check('the API accepts the objects for NFS, which this kernel cannot mount', async () => {
-      const none = { schema: 'barque-bundle/v1', kubernetes: cluster.version } as const;
+      const emptyBundle = { schema: 'barque-bundle/v1', kubernetes: cluster.version } as const;
       const [objects] = applicationOf({ kind: 'nfs', export: '10.77.0.1:/data', default: false }).resources({
-        bundle: { ...none, parts: [] },
+        bundle: { ...emptyBundle, parts: [] },
       });
       await kubectl(['create', 'namespace', 'nfs-volumes']);
       await kubectl(['apply', '--server-side', '--dry-run=server', '-f', '-'], {
@@ -118,7 +125,7 @@ export const addOns: Scenario = {
   },
 };
 
-/** The bundle as it is carried to a site. The chart's images are found by the kit's Helm. */
+/** Packs the bundle into one file, as for transport to a site. The kit's Helm finds the chart's images. */
 async function packBundle(stage: Stage, { operator, version }: Cluster): Promise<string> {
   const { lab, say, signal } = stage;
   const directory = await stage.directory();
@@ -130,20 +137,22 @@ async function packBundle(stage: Stage, { operator, version }: Cluster): Promise
     process.env['PATH'] = `${dirname((await kit(lab, version, say, signal)).get('helm') ?? '')}:${process.env['PATH'] ?? ''}`;
     const found = await chartImages({ path: join(directory, 'page.tgz'), name: 'page', defaults: '' }, version, signal);
     assert.deepEqual(found.images, [image]);
-    const own = { name: 'page', version: '1.0.0', images: [image], ...(await blobs.store(chart)) };
-    return [...parts, ...(await addOnParts(stage, blobs)), { kind: 'chart', arch: 'any', ...own }];
+    const chartPart = { name: 'page', version: '1.0.0', images: [image], ...(await blobs.store(chart)) };
+    return [...parts, ...(await addOnParts(stage, blobs)), { kind: 'chart', arch: 'any', ...chartPart }];
   });
   const file = join(directory, 'site.barque');
   await run(process.execPath, [program, 'bundle', 'pack', bundle, '-o', file], { env: trusting(lab), signal });
   return file;
 }
 
-const answer = z.object({ data: z.object({ result: z.array(z.object({ metric: z.object({ job: z.string() }) })) }) });
+const queryResponse = z.object({ data: z.object({ result: z.array(z.object({ metric: z.object({ job: z.string() }) })) }) });
 
-async function monitored({ signal }: Stage, kubectl: Kubectl): Promise<void> {
+async function checkPrometheusTargets({ signal }: Stage, kubectl: Kubectl): Promise<void> {
   const query = `/api/v1/namespaces/monitoring/services/monitoring:9090/proxy/api/v1/query?query=${encodeURIComponent('up{job!="pods"}==1')}`;
   const areUp = async () => {
-    const jobs = answer.parse(JSON.parse(await kubectl(['get', '--raw', query]))).data.result.map(({ metric }) => metric.job);
+    const jobs = queryResponse
+      .parse(JSON.parse(await kubectl(['get', '--raw', query])))
+      .data.result.map(({ metric }) => metric.job);
     return (assert.deepEqual(jobs.sort(), ['api-servers', 'containers', 'containers', 'kubelets', 'kubelets']), true);
   };
   await until('every target is up', 90, areUp, signal);

@@ -17,7 +17,7 @@ export function page(image: string) {
   ];
 }
 
-/** Two ways through the gateway to that server, each by a name of its own. */
+/** An HTTPRoute and an Ingress for that server, each with its own host name. */
 export const routes = [
   {
     ...{ apiVersion: 'gateway.networking.k8s.io/v1', kind: 'HTTPRoute', metadata: { name: 'page' } },

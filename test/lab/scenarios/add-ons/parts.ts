@@ -13,9 +13,12 @@ import { addOnRecipes } from '../../kit/recipes.ts';
 import type { BundleBlobs } from '../changed-bundle.ts';
 import type { Stage } from '../stage.ts';
 
-/** Traefik is not built here: it has the clients of dozens of clouds in it. This is the newest that conda-forge has of the catalogue's minor version. */
+/**
+ * Traefik is not built here, because it includes dozens of cloud SDKs. This is conda-forge's newest patch of the catalogue's minor
+ * version.
+ */
 const traefik = '3.7.1';
-/** That build needs no library, but the loader. */
+/** That build needs the dynamic loader, but no library. */
 const loader = '/lib64/ld-linux-x86-64.so.2';
 
 const { localPath, metallb } = addOnRecipes;
@@ -28,7 +31,10 @@ const modules = {
 
 const addOn = (id: string) => addOnChoices.find((one) => one.id === id) ?? assert.fail(`no add-on ${id}`);
 
-/** A file as the part of a bundle that `bundle build` downloads from `source`. @throws if the catalogue pins other bytes */
+/**
+ * Wraps a file as the bundle part that `bundle build` downloads from `source`.
+ * @throws if the catalogue pins another digest
+ */
 export async function pinnedFile(source: string, path: string): Promise<FilePart> {
   const bytes = await readFile(path);
   const digest = `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
@@ -49,23 +55,23 @@ export async function addOnManifests({ signal }: Stage): Promise<FilePart[]> {
 export async function addOnParts(stage: Stage, blobs: BundleBlobs): Promise<BundlePart[]> {
   const parts = await addOnManifests(stage);
   for (const { text = '' } of parts) await blobs.store(Buffer.from(text));
-  const named = (id: string) => publishedOf(addOn(id).images)[0]?.name ?? '';
+  const firstImageName = (id: string) => publishedOf(addOn(id).images)[0]?.name ?? '';
   const images = Object.entries({
     'local-path-provisioner': `docker.io/rancher/local-path-provisioner:${tags.localPath}`,
     controller: `quay.io/metallb/controller:${tags.metallb}`,
     speaker: `quay.io/metallb/speaker:${tags.metallb}`,
-    'metrics-server': named('metrics-server'),
-    prometheus: named('monitoring'),
-    traefik: named('gateway'),
+    'metrics-server': firstImageName('metrics-server'),
+    prometheus: firstImageName('monitoring'),
+    traefik: firstImageName('gateway'),
   }).map(([program, name]) => ({
     name,
     layers: [{ files: { [`usr/bin/${program}`]: program, [loader.slice(1)]: 'loader' } }],
     entrypoint: [`/usr/bin/${program}`],
   }));
-  return [...parts, ...(await imageParts(blobs.directory, await programs(stage), images, stage.signal))];
+  return [...parts, ...(await imageParts(blobs.directory, await buildAddOnPrograms(stage), images, stage.signal))];
 }
 
-async function programs({ lab, say, signal }: Stage): Promise<Map<string, string>> {
+async function buildAddOnPrograms({ lab, say, signal }: Stage): Promise<Map<string, string>> {
   const built = await programsOf(lab, Object.values(addOnRecipes), say, signal);
   const conda = await condaPrograms(lab, [`traefik=${traefik}`], signal);
   return built.set('loader', await realpath(loader)).set('traefik', join(conda, 'traefik'));

@@ -19,26 +19,26 @@ import { type Internet, kubernetes, systems } from './internet.ts';
 export async function builtBundle(stage: Stage, directory: string, internet: Internet): Promise<string> {
   const { step } = stage;
   const site = join(directory, 'site.barque');
-  const order = (cache: string, out: string) => [...buildArguments, ...internet.means(cache), '-o', out];
-  await killedInTheMiddle(stage, directory, internet, order('cache', site));
-  const first = await step('built after the kill', () => build(stage, order('cache', site)));
+  const args = (cache: string, out: string) => [...buildArguments, ...internet.means(cache), '-o', out];
+  await killDuringDownload(stage, directory, internet, args('cache', site));
+  const first = await step('the build resumes after the kill', () => build(stage, args('cache', site)));
   stage.say(`        ${figures(first)}`);
-  await countedAgain(stage, directory, internet);
-  await step('built again from nothing: the same bytes', async () => {
+  await checkResumedDownload(stage, directory, internet);
+  await step('a build with an empty cache gives the same bytes', async () => {
     const again = join(directory, 'again.barque');
-    stage.say(`        ${figures(await build(stage, order('other-cache', again)))}`);
-    const digest = await digestOf(site);
-    assert.equal(await digestOf(again), digest);
+    stage.say(`        ${figures(await build(stage, args('other-cache', again)))}`);
+    const digest = await hashFile(site);
+    assert.equal(await hashFile(again), digest);
     stage.say(`        both sha256:${digest}`);
     await rm(again);
   });
-  await step('built again from its cache: nothing is downloaded twice', async () => {
+  await step('a build from the cache downloads nothing', async () => {
     const again = join(directory, 'again.barque');
-    const { fetched } = await build(stage, order('cache', again));
+    const { fetched } = await build(stage, args('cache', again));
     assert.equal(fetched, 0);
     await rm(again);
   });
-  await holds(stage, site);
+  await checkBundleContents(stage, site);
   return site;
 }
 
@@ -48,8 +48,8 @@ export const buildArguments = [
   ...['--os', systems.join(','), '--package', 'app'],
 ];
 
-const built = z.object({ type: z.literal('built'), parts: z.number(), fetched: z.number(), present: z.number() });
-type Built = z.infer<typeof built> & { readonly seconds: number };
+const builtEvent = z.object({ type: z.literal('built'), parts: z.number(), fetched: z.number(), present: z.number() });
+type BuildResult = z.infer<typeof builtEvent> & { readonly seconds: number };
 
 /** Starts `barque bundle build`. */
 export function startBuild(args: readonly string[], env: Readonly<Record<string, string>> = {}) {
@@ -70,33 +70,33 @@ export async function build(
   { signal }: Stage,
   args: readonly string[],
   env: Readonly<Record<string, string>> = {},
-): Promise<Built> {
+): Promise<BuildResult> {
   const from = performance.now();
   const { kill, ended } = startBuild(args, env);
   signal.addEventListener('abort', kill, { once: true });
   const { status, stdout, stderr } = await ended;
   assert.equal(status, 0, stderr);
   const last: unknown = JSON.parse(stdout.trim().split('\n').at(-1) ?? '');
-  return { ...built.parse(last), seconds: (performance.now() - from) / 1000 };
+  return { ...builtEvent.parse(last), seconds: (performance.now() - from) / 1000 };
 }
 
 const megabytes = (bytes: number): string => (bytes / 1e6).toFixed(1);
-export const figures = ({ parts, fetched, present, seconds }: Built): string =>
+export const figures = ({ parts, fetched, present, seconds }: BuildResult): string =>
   `${parts} parts, ${megabytes(fetched)} MB over the line, ${megabytes(present)} MB here already, ${seconds.toFixed(1)} s`;
 
 /** The largest download of a program. */
 const kubelet = `/dl.k8s.io/release/v${kubernetes}/bin/linux/amd64/kubelet`;
 
-async function killedInTheMiddle(
+async function killDuringDownload(
   { step, signal }: Stage,
   directory: string,
   { web }: Internet,
-  order: readonly string[],
+  args: readonly string[],
 ): Promise<void> {
-  await step('killed (SIGKILL) in the middle of a download', async () => {
+  await step('kill the build (SIGKILL) in the middle of a download', async () => {
     const { size } = await stat(join(directory, 'web', kubelet));
     web.hold = { path: kubelet, bytes: Math.floor(size / 2) };
-    const { kill, ended } = startBuild(order);
+    const { kill, ended } = startBuild(args);
     // everything that has arrived, except the last chunks in transit
     const enough = Math.floor(size / 2) - (1 << 20);
     await until(
@@ -117,9 +117,9 @@ async function killedInTheMiddle(
   });
 }
 
-/** Checks that of an interrupted download only the data in transit are fetched again. */
-async function countedAgain({ check, say }: Stage, directory: string, { web }: Internet): Promise<void> {
-  await check('only what was on its way is fetched again', async () => {
+/** Checks that a resumed download fetches only the data that was in transit again. */
+async function checkResumedDownload({ check, say }: Stage, directory: string, { web }: Internet): Promise<void> {
+  await check('only the data in transit is downloaded again', async () => {
     const { size } = await stat(join(directory, 'web', kubelet));
     const again = (web.sent.get(kubelet) ?? 0) - size;
     say(`        of the kubelet's ${megabytes(size)} MB, ${megabytes(again)} MB were sent twice`);
@@ -127,7 +127,7 @@ async function countedAgain({ check, say }: Stage, directory: string, { web }: I
   });
 }
 
-async function digestOf(path: string): Promise<string> {
+async function hashFile(path: string): Promise<string> {
   const hash = createHash('sha256');
   for await (const chunk of createReadStream(path)) if (Buffer.isBuffer(chunk)) hash.update(chunk);
   return hash.digest('hex');
@@ -140,14 +140,14 @@ async function verify(stage: Stage, path: string, ...options: string[]) {
     env: { ...process.env, ...trusting(stage.lab) },
   });
   let text = '';
-  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (more: string) => (text += more));
+  for (const stream of [child.stdout, child.stderr]) stream.setEncoding('utf8').on('data', (chunk: string) => (text += chunk));
   const status = await new Promise<number | null>((resolve) => child.once('close', resolve));
   return { status, text };
 }
 
-async function holds(stage: Stage, site: string): Promise<void> {
+async function checkBundleContents(stage: Stage, site: string): Promise<void> {
   const { check, step } = stage;
-  await step('verified, signed, with packages and their dependencies for both systems', async () => {
+  await step('the bundle passes verification, and has the packages and their dependencies for both systems', async () => {
     const from = performance.now();
     const { status, text } = await verify(stage, site);
     assert.equal(status, 0, text);

@@ -23,7 +23,7 @@ export const bundle: Scenario = {
   run: async (stage) => {
     const { step, signal } = stage;
     const directory = await stage.directory();
-    await step('tools: docker-registry, skopeo, createrepo_c, rpm, gpg, xorriso', () => provideTools(signal));
+    await step('install docker-registry, skopeo, createrepo_c, rpm, gpg and xorriso', () => provideTools(signal));
     const internet = await openInternet(stage, directory);
     try {
       const site = await builtBundle(stage, directory, internet);
@@ -32,10 +32,12 @@ export const bundle: Scenario = {
       await outOfReach(stage, cluster, internet);
       await findsHoles(stage, cluster, { site, directory, internet });
       await internet.close();
-      const operator = cluster.operator.with({ bundle: await carried(stage, site, join(cluster.operator.directory, 'stick')) });
+      const operator = cluster.operator.with({
+        bundle: await splitOntoMedium(stage, site, join(cluster.operator.directory, 'stick')),
+      });
       await operator.writeSpec({ ...labSpec(cluster.nodes, { etcd: 'stacked' }), packages: ['app'] });
-      await step(`apply from the parts: ${cluster.nodes.length} bare nodes`, () => succeeded(operator.run('apply')));
-      await step('the OS package that the spec asks for is installed on every node, with what it needs', async () => {
+      await step(`apply from the split bundle: ${cluster.nodes.length} bare nodes`, () => succeeded(operator.run('apply')));
+      await step("the spec's OS package and its dependency are installed on every node", async () => {
         const query = "dpkg-query -W -f '${Package} ${Version} ${db:Status-Status}\\n' app app-lib";
         for (const { name } of cluster.nodes)
           assert.equal(await onNode(stage.lab, name, query), 'app 1.0-1 installed\napp-lib 1.0-1 installed\n', name);
@@ -49,10 +51,10 @@ export const bundle: Scenario = {
 };
 
 /** Copies the bundle in parts, as onto a FAT32 medium, removes the original, and returns the path of the first part. */
-async function carried({ step, signal }: Stage, site: string, stick: string): Promise<string> {
-  const out = join(stick, 'site.barque');
-  return await step('copied in parts of 64 MiB; the original is gone', async () => {
-    await mkdir(stick);
+async function splitOntoMedium({ step, signal }: Stage, site: string, medium: string): Promise<string> {
+  const out = join(medium, 'site.barque');
+  return await step('split the bundle into parts of 64 MiB, and delete the original', async () => {
+    await mkdir(medium);
     await run(process.execPath, [program, 'bundle', 'split', site, '--size', '64M', '-o', out], { signal });
     await rm(dirname(site), { recursive: true });
     return `${out}.001`;

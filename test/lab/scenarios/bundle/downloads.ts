@@ -30,17 +30,17 @@ export async function serveDirectory(root: string, port: number): Promise<WebSer
       }
       const from = Number(/^bytes=(\d+)-$/.exec(request.headers.range ?? '')?.[1] ?? 0);
       response.writeHead(from > 0 ? 206 : 200, { 'content-length': found.size - from });
-      const held = own.hold?.path === path ? own.hold.bytes : Infinity;
-      for await (const chunk of createReadStream(join(root, path), { start: from, end: Math.min(found.size, held) - 1 })) {
+      const byteLimit = webServer.hold?.path === path ? webServer.hold.bytes : Infinity;
+      for await (const chunk of createReadStream(join(root, path), { start: from, end: Math.min(found.size, byteLimit) - 1 })) {
         if (!Buffer.isBuffer(chunk) || response.destroyed) break;
         sent.set(path, (sent.get(path) ?? 0) + chunk.length);
         if (!response.write(chunk)) await drained(response);
       }
-      if (held === Infinity) response.end();
+      if (byteLimit === Infinity) response.end();
     })();
   });
   await new Promise<void>((resolve) => server.listen(port, '127.0.0.1', resolve));
-  const own: WebServer = {
+  const webServer: WebServer = {
     host: `127.0.0.1:${port}`,
     sent,
     hold: undefined,
@@ -50,24 +50,24 @@ export async function serveDirectory(root: string, port: number): Promise<WebSer
         server.close(() => resolve());
       }),
   };
-  return own;
+  return webServer;
 }
 
 const drained = (response: ServerResponse): Promise<void> =>
   new Promise((resolve) => {
-    const go = () => {
-      response.off('drain', go).off('close', go);
+    const onDrain = () => {
+      response.off('drain', onDrain).off('close', onDrain);
       resolve();
     };
-    response.on('drain', go).on('close', go);
+    response.on('drain', onDrain).on('close', onDrain);
   });
 
 /** Writes the kit's programs and checksums to the paths of the catalogue's URLs, below a directory for each host. */
 export async function publishPrograms(root: string, kubernetes: string, kit: Kit, signal: AbortSignal): Promise<void> {
   const release = catalogued(kubernetes);
   for (const { name, programs, url, checksum, version } of components.filter(({ onDemand }) => !onDemand)) {
-    const its = version(release);
-    const address = new URL(url(its, 'amd64'));
+    const componentVersion = version(release);
+    const address = new URL(url(componentVersion, 'amd64'));
     const target = join(root, address.host, address.pathname);
     await mkdir(dirname(target), { recursive: true });
     if (programs === 'itself') await cp(programIn(kit, name), target);
@@ -80,7 +80,10 @@ export async function publishPrograms(root: string, kubernetes: string, kit: Kit
     const digest = createHash('sha256')
       .update(await readFile(target))
       .digest('hex');
-    const proof = new URL(checksum(its, 'amd64'));
-    await writeFile(join(root, proof.host, proof.pathname), `${digest}  ${target.slice(target.lastIndexOf('/') + 1)}\n`);
+    const checksumUrl = new URL(checksum(componentVersion, 'amd64'));
+    await writeFile(
+      join(root, checksumUrl.host, checksumUrl.pathname),
+      `${digest}  ${target.slice(target.lastIndexOf('/') + 1)}\n`,
+    );
   }
 }

@@ -15,37 +15,37 @@ import type { Internet } from './internet.ts';
  */
 export async function builtFromDvds(stage: Stage, directory: string, internet: Internet, site: string): Promise<void> {
   const { step, check, signal } = stage;
-  const isos = await step('DVDs of the two systems, by xorriso', () => makeDvds(directory, signal));
+  const isos = await step('create an ISO image for each of the two systems', () => createDvds(directory, signal));
   const sums = join(directory, 'SHA256SUMS');
   await writeFile(sums, await run('sha256sum', Object.values(isos), { signal }));
   const out = join(directory, 'dvd.barque');
-  const order = [
+  const buildArgs = [
     ...buildArguments,
     ...without(internet.means('cache'), ['--repository', '--repository-keys']),
     ...Object.entries(isos).flatMap(([system, iso]) => ['--repository', `${system}=${iso}`]),
     ...['-o', out],
   ];
-  await check('what nobody signed is refused without the sums of the images', async () => {
-    const { status, stderr } = await startBuild(order).ended;
+  await check('unsigned ISO images are refused without their checksums', async () => {
+    const { status, stderr } = await startBuild(buildArgs).ended;
     assert.ok(status === 2 && stderr.includes('build.iso-unproven'), stderr);
   });
-  await step('built from the DVDs: the same packages', async () => {
-    const theirs = await packagesIn(site);
+  await step('a build from the ISO images has the same packages', async () => {
+    const fromRepositories = await listPackages(site);
     // packages in the cache would not be read from the image
-    for (const { digest } of theirs) await rm(join(directory, 'cache', 'sha256', digest.slice('sha256:'.length)));
-    await build(stage, [...order, '--iso-sha256', sums]);
-    const ours = await packagesIn(out);
+    for (const { digest } of fromRepositories) await rm(join(directory, 'cache', 'sha256', digest.slice('sha256:'.length)));
+    await build(stage, [...buildArgs, '--iso-sha256', sums]);
+    const fromDvds = await listPackages(out);
     assert.deepEqual(
-      ours.map(({ digest }) => digest),
-      theirs.map(({ digest }) => digest),
+      fromDvds.map(({ digest }) => digest),
+      fromRepositories.map(({ digest }) => digest),
     );
-    for (const { os, source } of ours) assert.ok(source?.startsWith(`iso:///${basename(isos[os] ?? '')}/`), source);
+    for (const { os, source } of fromDvds) assert.ok(source?.startsWith(`iso:///${basename(isos[os] ?? '')}/`), source);
     await rm(out);
   });
 }
 
 /** The repositories in the form of DVDs, without their signatures. */
-async function makeDvds(directory: string, signal: AbortSignal): Promise<Readonly<Record<string, string>>> {
+async function createDvds(directory: string, signal: AbortSignal): Promise<Readonly<Record<string, string>>> {
   const [debian, rocky] = [join(directory, 'debian-dvd'), join(directory, 'rocky-dvd')];
   await cp(join(directory, 'web', 'debian'), debian, { recursive: true });
   await rm(join(debian, 'dists', 'stable', 'InRelease'));
@@ -61,7 +61,7 @@ async function makeDvds(directory: string, signal: AbortSignal): Promise<Readonl
 const without = (args: readonly string[], options: readonly string[]): string[] =>
   args.filter((arg, i) => !options.includes(arg) && !options.includes(args[i - 1] ?? ''));
 
-async function packagesIn(bundle: string) {
+async function listPackages(bundle: string) {
   const listed = await run(process.execPath, [program, 'bundle', 'inspect', bundle, '--json']);
   const { parts } = z.object({ parts: bundleManifest.shape.parts }).parse(JSON.parse(listed));
   return parts.flatMap((part) => (part.kind === 'os-package' ? [part] : []));

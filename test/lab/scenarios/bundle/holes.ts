@@ -17,8 +17,8 @@ import type { Stage } from '../stage.ts';
 import { build } from './build.ts';
 import type { Internet } from './internet.ts';
 
-/** Something that is missing in a bundle; undefined to remove the part. */
-interface Hole {
+/** A defect of a bundle. `part` changes a part, or returns undefined to remove it. */
+interface Defect {
   readonly of: string;
   readonly code: string;
   /** The name that the problem must contain. */
@@ -27,21 +27,21 @@ interface Hole {
   readonly kubernetes?: string;
 }
 
-const without = (of: string, names: string): Hole => ({
-  of,
+const without = (description: string, names: string): Defect => ({
+  of: description,
   code: 'bundle.part-missing',
   names,
   part: (part) => (part.name.replace(/:[^:/]*$/, '').endsWith(names) ? undefined : part),
 });
-const retagged = (of: string, repository: string, tag: string): Hole => ({
-  of,
+const retagged = (description: string, repository: string, tag: string): Defect => ({
+  of: description,
   code: 'doctor.image-tag',
   names: repository,
   part: (part) => (part.name.startsWith(`${repository}:`) ? { ...part, name: `${repository}:${tag}` } : part),
 });
 
-/** Ten different gaps, each in its own bundle. The spec has stacked etcd, so that kubeadm's etcd image is needed. */
-const holes: readonly Hole[] = [
+/** Ten defects, each in its own bundle. The spec has stacked etcd, so that kubeadm's etcd image is needed. */
+const defects: readonly Defect[] = [
   without('an image of the control plane', 'kube-apiserver'),
   without("the pod network's image", 'flannel-cni-plugin'),
   without("etcd's image", 'registry.k8s.io/etcd'),
@@ -65,7 +65,7 @@ const holes: readonly Hole[] = [
 ];
 
 /**
- * Checks that `barque doctor` on the running nodes finds exactly the one gap in each of ten bundles and none in the complete one,
+ * Checks that `barque doctor` on the running nodes finds exactly the one defect in each of ten bundles and none in the complete one,
  * and that the command it suggests builds a complete bundle.
  */
 export async function findsHoles(
@@ -76,72 +76,72 @@ export async function findsHoles(
   const { lab, step, check, signal } = stage;
   const specFile = join(directory, 'stacked.yaml');
   await writeFile(specFile, JSON.stringify(labSpec(nodes, { etcd: 'stacked' })));
-  const ask = (bundle: string) =>
+  const runDoctor = (bundle: string) =>
     doctor(lab, ['-f', specFile, '-b', bundle, '-w', join(directory, 'doctor.barque'), '--secrets', operator.secrets], signal);
-  const { unpacked, whole } = await step('the bundle unpacked by tar', async () => {
+  const { unpacked, complete } = await step('unpack the bundle with tar', async () => {
     const to = join(directory, 'unpacked');
     await mkdir(to);
     await run('tar', ['-xf', site, '-C', to], { signal });
     const listed = await run(process.execPath, [program, 'bundle', 'inspect', site, '--json'], { signal });
     return {
       unpacked: to,
-      whole: z.object({ kubernetes: z.string(), parts: bundleManifest.shape.parts }).parse(JSON.parse(listed)),
+      complete: z.object({ kubernetes: z.string(), parts: bundleManifest.shape.parts }).parse(JSON.parse(listed)),
     };
   });
-  await step('the doctor finds nothing in the whole bundle', async () => {
-    const { status, problems } = await ask(site);
+  await step('barque doctor finds no problem in the complete bundle', async () => {
+    const { status, problems } = await runDoctor(site);
     assert.deepEqual(problems, []);
     assert.equal(status, 0);
   });
   let remedy = '';
-  for (const [at, hole] of holes.entries())
-    await check(`the doctor finds gap ${at + 1}: ${hole.of}`, async () => {
+  for (const [at, defect] of defects.entries())
+    await check(`barque doctor finds defect ${at + 1}: ${defect.of}`, async () => {
       const bundle = join(directory, `hole-${at + 1}`);
-      await withHole(lab, { unpacked, bundle, whole, hole });
-      const { status, problems, remedy: named } = await ask(bundle);
+      await writeDefectiveBundle(lab, { unpacked, bundle, complete, defect });
+      const { status, problems, remedy: suggestedCommand } = await runDoctor(bundle);
       await run('rm', ['-rf', bundle]);
       assert.deepEqual(
         problems.map(({ code }) => code),
-        [hole.code],
+        [defect.code],
       );
-      assert.ok(JSON.stringify(problems).includes(hole.names), JSON.stringify(problems));
+      assert.ok(JSON.stringify(problems).includes(defect.names), JSON.stringify(problems));
       assert.equal(status, 2);
       const command = `barque bundle build --kubernetes ${defaultVersion} --network flannel --arch amd64 --os debian12 --package app`;
-      assert.equal(named.slice(0, command.length), command);
-      remedy = named;
+      assert.equal(suggestedCommand.slice(0, command.length), command);
+      remedy = suggestedCommand;
     });
-  await check('the command that it names makes a bundle in which it finds nothing', async () => {
-    const again = join(directory, 'remedied.barque');
-    const [, , , ...words] = remedy.replace(/ -o \S+$/, '').split(' ');
-    const { fetched } = await build(stage, [...words, ...internet.means('cache'), '-o', again]);
-    const { status, problems } = await ask(again);
+  await check('the command that barque doctor suggests builds a complete bundle', async () => {
+    const rebuilt = join(directory, 'remedied.barque');
+    const [, , , ...remedyArgs] = remedy.replace(/ -o \S+$/, '').split(' ');
+    const { fetched } = await build(stage, [...remedyArgs, ...internet.means('cache'), '-o', rebuilt]);
+    const { status, problems } = await runDoctor(rebuilt);
     assert.deepEqual([status, problems], [0, []]);
     assert.equal(fetched, 0, 'what is downloaded already is not fetched again');
-    await run('rm', [again]);
+    await run('rm', [rebuilt]);
   });
   await run('rm', ['-rf', unpacked]);
 }
 
-interface Holed {
+interface DefectiveBundle {
   readonly unpacked: string;
   readonly bundle: string;
-  readonly whole: Pick<BundleManifest, 'kubernetes' | 'parts'>;
-  readonly hole: Hole;
+  readonly complete: Pick<BundleManifest, 'kubernetes' | 'parts'>;
+  readonly defect: Defect;
 }
 
-/** A copy of the complete bundle without one thing, signed, with the same blobs. */
-async function withHole(lab: Lab, { unpacked, bundle, whole, hole }: Holed): Promise<void> {
+/** Writes a signed copy of the complete bundle with one defect. The blobs are hard links. */
+async function writeDefectiveBundle(lab: Lab, { unpacked, bundle, complete, defect }: DefectiveBundle): Promise<void> {
   await mkdir(bundle);
   await run('cp', ['-al', join(unpacked, 'blobs'), bundle]);
-  const change = hole.part ?? ((part: BundlePart) => part);
-  const parts = whole.parts.flatMap((part) => change(part) ?? []);
-  const documents = new Map(documentsFor(hole.kubernetes ?? whole.kubernetes, parts, '1970-01-01T00:00:00Z'));
+  const change = defect.part ?? ((part: BundlePart) => part);
+  const parts = complete.parts.flatMap((part) => change(part) ?? []);
+  const documents = new Map(documentsFor(defect.kubernetes ?? complete.kubernetes, parts, '1970-01-01T00:00:00Z'));
   const key = await readPrivateKey((await signingKeys(lab)).private);
   documents.set('barque.json.sig', withSignature(documents.get('barque.json') ?? Buffer.alloc(0), undefined, key, bundle));
   for (const [name, bytes] of documents) await writeFile(join(bundle, name), bytes);
 }
 
-const told = z.object({ type: z.literal('doctor'), problems: z.array(problem), remedy: z.string() });
+const doctorOutput = z.object({ type: z.literal('doctor'), problems: z.array(problem), remedy: z.string() });
 
 /** `barque doctor` in the lab's network: its findings and its exit code. */
 async function doctor(lab: Lab, args: readonly string[], signal: AbortSignal) {
@@ -153,5 +153,5 @@ async function doctor(lab: Lab, args: readonly string[], signal: AbortSignal) {
   const status = await new Promise<number | null>((resolve, reject) => child.once('error', reject).once('close', resolve));
   const last = stdout.trim().split('\n').at(-1) ?? '';
   assert.ok(last.startsWith('{'), `exit status ${status ?? 'none'}\n${stdout}${stderr}`);
-  return { status, ...told.parse(JSON.parse(last)) };
+  return { status, ...doctorOutput.parse(JSON.parse(last)) };
 }

@@ -28,32 +28,32 @@ export interface Upstream {
 
 /** The same with packages for two systems. */
 export interface Internet extends Upstream {
-  /** The options with which `barque bundle build` uses them: mirrors, a file with logins, keys; and the name of a cache. */
+  /** The `barque bundle build` options for these servers: mirrors, credentials, keys, and the cache with this name. */
   readonly means: (cache: string) => string[];
 }
 
 export async function openUpstream(stage: Stage, directory: string): Promise<Upstream> {
   const { lab, step, say, signal } = stage;
-  const from = await labBundle(lab, kubernetes, say, signal);
+  const sourceBundle = await labBundle(lab, kubernetes, say, signal);
   const root = join(directory, 'web');
   await mkdir(join(directory, 'registry'), { recursive: true });
   await mkdir(root, { recursive: true });
-  await step('programs laid out as they are published', async () =>
+  await step('publish the binaries at their upstream paths', async () =>
     publishPrograms(root, kubernetes, await kit(lab, kubernetes), signal),
   );
-  await step("Debian's packages that Keepalived's image is made of", async () => layOutDebian(root, lab, signal));
+  await step('publish the Debian packages of the Keepalived image', async () => publishDebianPackages(root, lab, signal));
   const web = await serveDirectory(root, ports.web);
   const registry = await startRegistry(join(directory, 'registry'), ports.registry, signal);
   const close = async (): Promise<void> => {
     await web.stop();
     await registry.stop();
   };
-  await step("the registry filled with the kit's images under their published names", async () => {
-    const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(from, 'barque.json'), 'utf8')));
+  await step("push the kit's images to the registry under their upstream names", async () => {
+    const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(sourceBundle, 'barque.json'), 'utf8')));
     for (const { name } of imagesFor(kubernetes)) {
       const image = parts.find((one): one is ImagePart => one.kind === 'image' && one.name === name);
       assert.ok(image, `the lab's bundle has no ${name}`);
-      await registry.push(from, image, `mirror/${name}`);
+      await registry.push(sourceBundle, image, `mirror/${name}`);
     }
   }).catch(async (error: unknown) => {
     await close();
@@ -67,16 +67,16 @@ export async function openInternet(stage: Stage, directory: string): Promise<Int
   const root = join(directory, 'web');
   await mkdir(root, { recursive: true });
   const key = await makeSigningKey(directory, signal);
-  await step('an apt and an rpm repository, signed', async () => {
+  await step('create signed apt and rpm repositories', async () => {
     await makeAptRepository(root, key, signal);
     await makeRpmRepository(root, key, signal);
   });
   const upstream = await openUpstream(stage, directory);
-  return { ...upstream, means: await meansOf(stage, directory, { ...upstream, keys: key.publicKeys }) };
+  return { ...upstream, means: await createSourceArgs(stage, directory, { ...upstream, keys: key.publicKeys }) };
 }
 
 /** The packages in the layout of Debian's server, from the lab's own downloads. */
-async function layOutDebian(root: string, lab: Stage['lab'], signal: AbortSignal): Promise<void> {
+async function publishDebianPackages(root: string, lab: Stage['lab'], signal: AbortSignal): Promise<void> {
   const cache = openCache(join(lab.cache, 'downloads'));
   const client = httpClient(new Map(), signal);
   for (const one of keepalivedImage.contents.amd64.packages) {
@@ -88,11 +88,11 @@ async function layOutDebian(root: string, lab: Stage['lab'], signal: AbortSignal
   }
 }
 
-async function meansOf(
+async function createSourceArgs(
   { lab, signal }: Stage,
   directory: string,
   { registry, web, keys }: Pick<Internet, 'registry' | 'web'> & { readonly keys: string },
-): Promise<Internet['means']> {
+): Promise<(cache: string) => string[]> {
   const credentials = join(directory, 'credentials.json');
   await writeFile(credentials, JSON.stringify({ [registry.host]: login }), { mode: 0o600 });
   const key = (await signingKeys(lab, signal)).private;

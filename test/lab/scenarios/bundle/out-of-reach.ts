@@ -18,18 +18,18 @@ export async function outOfReach(
   const servers = [registry.host, web.host];
   const ports = servers.map((host) => host.split(':')[1] ?? '');
   await step('this machine reaches the registry and the web server', async () => {
-    assert.deepEqual(await answers((command) => run('bash', ['--norc', '-c', command]), servers), servers);
+    assert.deepEqual(await findReachable((command) => run('bash', ['--norc', '-c', command]), servers), servers);
   });
   // loopback, the operator's address in the nodes' network, and this machine's other addresses
   const addresses = ['127.0.0.1', `${networks[0]}.1`, ...ownAddresses()];
-  const everywhere = addresses.flatMap((address) => ports.map((port) => `${address}:${port}`));
-  await step('the operator reaches neither, and has no route out', async () => {
-    assert.deepEqual(await answers((command) => inLab(lab, ['bash', '--norc', '-c', command]), everywhere), []);
+  const allTargets = addresses.flatMap((address) => ports.map((port) => `${address}:${port}`));
+  await step("the operator's network reaches neither server, and has no default route", async () => {
+    assert.deepEqual(await findReachable((command) => inLab(lab, ['bash', '--norc', '-c', command]), allTargets), []);
     assert.equal((await inLab(lab, ['ip', 'route', 'show', 'default'])).trim(), '');
   });
-  await step(`no node reaches them at any of ${addresses.length} addresses`, async () => {
+  await step(`no node reaches either server at any of ${addresses.length} addresses`, async () => {
     for (const { name } of nodes) {
-      assert.deepEqual(await answers((command) => onNode(lab, name, command), everywhere), [], name);
+      assert.deepEqual(await findReachable((command) => onNode(lab, name, command), allTargets), [], name);
       // its default route leads to the operator's machine, which does not forward
       const route = await onNode(lab, name, 'ip route show default');
       assert.match(route, new RegExp(`^(default via ${networks[0]}\\.1 .*)?\\s*$`));
@@ -38,10 +38,10 @@ export async function outOfReach(
 }
 
 /** The addresses that accept a TCP connection from where the command runs. */
-async function answers(runCommand: (command: string) => Promise<string>, places: readonly string[]): Promise<string[]> {
-  const tries = places.map((place) => {
-    const [address, port] = place.split(':');
-    return `{ timeout 2 bash -c '</dev/tcp/${address}/${port}' 2>/dev/null && echo ${place}; } &`;
+async function findReachable(runCommand: (command: string) => Promise<string>, targets: readonly string[]): Promise<string[]> {
+  const tries = targets.map((target) => {
+    const [address, port] = target.split(':');
+    return `{ timeout 2 bash -c '</dev/tcp/${address}/${port}' 2>/dev/null && echo ${target}; } &`;
   });
   return (await runCommand(`${tries.join('\n')}\nwait`))
     .split('\n')

@@ -21,13 +21,13 @@ const registries: Readonly<Record<string, string>> = {
 };
 const hosts = [...Object.keys(registries), 'dl.k8s.io', 'github.com', 'get.helm.sh', 'deb.debian.org'];
 
-/** A company's HTTPS proxy on loopback, behind which the imitation of upstream answers under the real host names. */
+/** A corporate HTTPS proxy on loopback. Behind it, local servers answer under the real upstream host names. */
 export interface Proxy {
   /** The environment of a user behind it. */
   readonly env: Readonly<Record<string, string>>;
   /** `BARQUE_MIRRORS` for the programs that the catalogue pins: the lab's builds of them have other digests. */
   readonly mirrors: Readonly<Record<string, string>>;
-  /** The hosts that were asked for. */
+  /** The hosts that clients have connected to. */
   readonly asked: ReadonlySet<string>;
 }
 
@@ -53,23 +53,25 @@ export async function behindProxy<T>(stage: Stage, work: (proxy: Proxy) => Promi
     cert,
   ]);
   const upstream = await openUpstream(stage, directory);
-  const front = createTlsServer({ key: await readFile(key), cert: await readFile(cert) }, (asked, response) => {
-    const target = targetOf(asked, upstream);
+  const tlsServer = createTlsServer({ key: await readFile(key), cert: await readFile(cert) }, (incoming, response) => {
+    const target = routeRequest(incoming, upstream);
     // as Docker Hub answers a Host header with a port
     if (!target) return void response.writeHead(503).end();
-    request(target, (answer) => answer.pipe(response.writeHead(answer.statusCode ?? 502, answer.headers)))
+    request(target, (upstreamResponse) =>
+      upstreamResponse.pipe(response.writeHead(upstreamResponse.statusCode ?? 502, upstreamResponse.headers)),
+    )
       .on('error', () => response.destroy())
       .end();
   });
-  const asked = new Set<string>();
+  const requestedHosts = new Set<string>();
   const proxy = createServer((_, response) => response.writeHead(405).end());
   proxy.on('connect', ({ url = '' }: IncomingMessage, socket: Duplex) => {
     socket.on('error', () => undefined);
     const host = hosts.find((one) => url === `${one}:443`);
     if (host === undefined) return void socket.end('HTTP/1.1 403 Forbidden\r\n\r\n');
-    asked.add(host);
+    requestedHosts.add(host);
     socket.write('HTTP/1.1 200 Connection established\r\n\r\n');
-    front.emit('connection', socket);
+    tlsServer.emit('connection', socket);
   });
   try {
     await once(proxy.listen(15_128, '127.0.0.1'), 'listening');
@@ -81,15 +83,15 @@ export async function behindProxy<T>(stage: Stage, work: (proxy: Proxy) => Promi
       no_proxy: '127.0.0.1',
       NODE_EXTRA_CA_CERTS: cert,
     };
-    return await work({ env, mirrors: { BARQUE_MIRRORS: pinnedFrom(upstream).join(',') }, asked });
+    return await work({ env, mirrors: { BARQUE_MIRRORS: pinnedProgramMirrors(upstream).join(',') }, asked: requestedHosts });
   } finally {
     proxy.close();
     await upstream.close();
   }
 }
 
-/** Where a request for one of upstream's hosts is answered. */
-function targetOf({ headers, method, url = '' }: IncomingMessage, { registry, web }: Upstream): RequestOptions | undefined {
+/** Routes a request for an upstream host to the local registry or web server. */
+function routeRequest({ headers, method, url = '' }: IncomingMessage, { registry, web }: Upstream): RequestOptions | undefined {
   const host = hosts.find((one) => one === headers.host);
   if (host === undefined) return undefined;
   const name = registries[host];
@@ -105,7 +107,7 @@ function targetOf({ headers, method, url = '' }: IncomingMessage, { registry, we
   };
 }
 
-const pinnedFrom = ({ web }: Upstream): string[] =>
+const pinnedProgramMirrors = ({ web }: Upstream): string[] =>
   components
     .map(({ url, version }) => url(version(catalogued(kubernetes)), 'amd64'))
     .filter((url) => pinnedDigest(url) !== undefined)

@@ -30,7 +30,7 @@ export async function startRegistry(directory: string, port: number, signal: Abo
   await writeFile(join(directory, 'config.yml'), JSON.stringify(config));
   const server = spawn('docker-registry', ['serve', join(directory, 'config.yml')], { stdio: 'ignore' });
   const ended = new Promise<void>((resolve) => server.once('close', () => resolve()));
-  await until('the registry', 20, () => answers(host), signal, 100);
+  await until('the registry', 20, () => respondsToPing(host), signal, 100);
   return {
     host,
     push: async (bundle, image, name) => {
@@ -51,10 +51,10 @@ export async function startRegistry(directory: string, port: number, signal: Abo
   };
 }
 
-const answers = (host: string): Promise<true | undefined> =>
+const respondsToPing = (host: string): Promise<true | undefined> =>
   new Promise((resolve) => {
-    get(`http://${host}/v2/`, (answer) => {
-      answer.resume();
+    get(`http://${host}/v2/`, (response) => {
+      response.resume();
       resolve(true);
     }).once('error', () => resolve(undefined));
   });

@@ -15,11 +15,14 @@ const packages = {
   openssl: 'openssl',
 } as const;
 
-/** Installs some of them, or all, if necessary. @throws naming what cannot be installed */
+/**
+ * Installs the given tools, or all, if they are missing.
+ * @throws naming what cannot be installed
+ */
 export async function provideTools(signal: AbortSignal, only?: readonly (keyof typeof packages)[]): Promise<void> {
   const tools = Object.entries(packages)
     .filter(([what]) => only?.some((one) => one === what) ?? true)
     .map(([what, name]): Need => ({ what, for: 'kit', package: name, met: () => hasCommand(what) }));
-  const still = await install(await unmet(tools), signal);
-  if (still.length > 0) throw new Error(`this machine lacks ${still.map(({ what }) => what).join(', ')}`);
+  const stillMissing = await install(await unmet(tools), signal);
+  if (stillMissing.length > 0) throw new Error(`this machine lacks ${stillMissing.map(({ what }) => what).join(', ')}`);
 }

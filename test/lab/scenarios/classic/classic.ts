@@ -16,7 +16,10 @@ import { installPackages } from '../debian-packages.ts';
 import { lacksConda } from '../../kit/kit.ts';
 import { containerCommands, partsOf, translateKubeadm, withDocker, writePackages } from './stand-ins.ts';
 
-/** The script that `barque classic` writes, unchanged. Tiller of point 15 needs an API of 2018. */
+/**
+ * Runs the script that `barque classic` writes, unchanged. Its steps are called points. Point 15 is skipped: Tiller needs APIs of
+ * 2018.
+ */
 export const classic: Scenario = {
   name: 'classic',
   shows: `the procedure of 2018 by its own script, with Debian's Docker and Kubernetes ${withDocker}: all points but 15 (Helm 2)`,
@@ -45,11 +48,13 @@ export const classic: Scenario = {
 
     for (const number of [1, 2, 3]) await point(number);
     assert.match(await point(4), /2379-2380\/tcp/);
-    await step("Debian's Docker", () => Promise.all(nodes.map((node) => installPackages(stage, node, ['docker.io']))));
+    await step("install Debian's Docker", () => Promise.all(nodes.map((node) => installPackages(stage, node, ['docker.io']))));
     await point(5);
     assert.equal((await point(6)).match(/Cgroup Driver: systemd/g)?.length, nodes.length);
     for (const number of [7, 8, 9, 10, 11, 12]) await point(number);
-    await step('a rule in conflict, which point 13 must cure', () => onNode(lab, first.name, 'iptables -I FORWARD -j DROP'));
+    await step('add a conflicting iptables rule, which point 13 must fix', () =>
+      onNode(lab, first.name, 'iptables -I FORWARD -j DROP'),
+    );
     for (const number of [13, 14, 16, 17]) await point(number);
 
     const server = `server: https://${virtualAddress(1)}:6443`;
@@ -69,11 +74,11 @@ export const classic: Scenario = {
       stage.say(`        ${nodes.length} nodes with ${runtimes.split(' ')[0] ?? ''}`);
     });
     await provePods(stage, kubectl, { nodes: nodes.map(({ name }) => name), image: 'docker.io/library/busybox:1.37.0' });
-    await step('the master with the address loses its power: the API answers, and the worker reports', async () => {
+    await step('the VIP holder loses power: the API answers, and the worker renews its lease', async () => {
       await off(lab, await holderOf(stage, cluster));
       const cutAt = Date.now();
       const lease = ['get', 'lease', 'w1', '-n', 'kube-node-lease', '-o', 'jsonpath={.spec.renewTime}'];
-      await until('a report of the worker', 90, async () => Date.parse(await kubectl(lease)) > cutAt || undefined, signal);
+      await until('the worker renews its lease', 90, async () => Date.parse(await kubectl(lease)) > cutAt || undefined, signal);
       stage.say(`        the worker reported ${((Date.now() - cutAt) / 1000).toFixed(0)} s after the power cut`);
     });
   },

@@ -17,7 +17,7 @@ import type { Stage } from '../stage.ts';
 
 // Everything in which the lab differs from the procedure of 2018, whose programs do not run on today's systems.
 
-/** The last minor version whose kubelet speaks to Docker, in conda-forge's build. */
+/** The last minor version with dockershim, in conda-forge's build. */
 export const withDocker = '1.23.6';
 /** The version whose etcd, CoreDNS, Flannel and CNI plugins are used: the oldest that the kit has. */
 export const partsOf = condaForge.kubernetes;
@@ -114,14 +114,14 @@ export async function writePackages(stage: Stage, packages: string): Promise<voi
     ['server', 'node', 'client'].map((name) => `kubernetes-${name}=${withDocker}`),
     signal,
   );
-  const own = Object.values(kubernetesPrograms)
+  const kubernetesBinaries = Object.values(kubernetesPrograms)
     .flat()
     .map((name) => [name, join(built, name)] as const);
   const work = await stage.directory();
   // in place of the program with which Flannel's own manifest installs its configuration
   const copy = join(work, 'copy');
   await writeFile(copy, '#!/bin/sh\nexec cp -f "$@"\n', { mode: 0o755 });
-  const programs: Kit = new Map([...(await kit(lab, partsOf, say, signal)), ...own, ['copy', copy]]);
+  const programs: Kit = new Map([...(await kit(lab, partsOf, say, signal)), ...kubernetesBinaries, ['copy', copy]]);
   await mkdir(packages, { recursive: true });
   const cni = ['bridge', 'host-local', 'loopback', 'portmap'].map((name) => `cni-${name}`);
   for (const name of [...kubernetesPrograms.host, ...cni]) await copyFile(programIn(programs, name), join(packages, name));

@@ -14,25 +14,25 @@ import type { Scenario, Stage } from '../stage.ts';
 import { readsMirror, testImages, withImages } from './images.ts';
 import { upgradeBundle } from '../upgrade/bundle.ts';
 
-/** Where the suite's log and report stay. */
+/** The directory for the suite's log and report. */
 const reports = join(import.meta.dirname, '../../../../coverage/lab-conformance');
 /** The tests mostly wait, so more of them run at once than there are processors. Serial ones run alone, at the end. */
 const processes = 12;
 /** The tests that need upstream's own image: they expect Alpine, and a message of busybox's shell. */
-const leftOut = ['ImageVolume should succeed with pod and pull policy of Always', 'should not write to root filesystem'];
+const skippedTests = ['ImageVolume should succeed with pod and pull policy of Always', 'should not write to root filesystem'];
 
 // one minor: the upgrade scenarios compare longer paths with a new cluster, and each version is a build of a quarter of an hour
-const earlier = '1.36.8';
+const previousVersion = '1.36.8';
 
 /** Kubernetes' own conformance tests. Their images are stand-ins, so this is evidence and no certification. */
 export const conformanceUpgraded: Scenario = {
   name: 'conformance-upgraded',
-  shows: `Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; one master and two workers, stacked etcd, upgraded from ${earlier} to ${defaultVersion}`,
+  shows: `Kubernetes' conformance tests, Serial and Slow ones included, with stand-in images; one master and two workers, stacked etcd, upgraded from ${previousVersion} to ${defaultVersion}`,
   minutes: 120,
-  run: conforms,
+  run: runConformance,
 };
 
-async function conforms(stage: Stage): Promise<void> {
+async function runConformance(stage: Stage): Promise<void> {
   const { lab, step, say, signal } = stage;
   const version = defaultVersion;
   const programs = new Map([
@@ -40,35 +40,35 @@ async function conforms(stage: Stage): Promise<void> {
     ...(await programsOf(lab, [e2eRecipe(version)], say, signal)),
   ]);
   const sources = await sourcesOf(`k8s.io/kubernetes@v${version}`, signal);
-  const images = await step('stand-ins for the test images', () => testImages(stage, programs, sources));
-  const { operator, nodes } = await prepare(stage, { version: earlier, masters: 1, workers: 2, etcd: 'stacked' });
-  const plain = labSpec(nodes, { kubernetes: version, etcd: 'stacked' });
+  const images = await step('build substitutes for the e2e test images', () => testImages(stage, programs, sources));
+  const { operator, nodes } = await prepare(stage, { version: previousVersion, masters: 1, workers: 2, etcd: 'stacked' });
+  const baseSpec = labSpec(nodes, { kubernetes: version, etcd: 'stacked' });
   await operator.writeSpec({
-    ...plain,
-    kubernetes: { version: earlier },
-    merge: { ...plain.merge, containerd: merge(containerdInContainer, readsMirror) },
+    ...baseSpec,
+    kubernetes: { version: previousVersion },
+    merge: { ...baseSpec.merge, containerd: merge(containerdInContainer, readsMirror) },
   });
-  await step(`apply: three nodes, stacked etcd, ${earlier}`, () => succeeded(operator.run('apply')));
+  await step(`apply: three nodes, stacked etcd, ${previousVersion}`, () => succeeded(operator.run('apply')));
 
   await step('barque upgrade', async () =>
-    succeeded(operator.operate(['upgrade', '-b', await upgradeBundle(stage, earlier, version)]).ended),
+    succeeded(operator.operate(['upgrade', '-b', await upgradeBundle(stage, previousVersion, version)]).ended),
   );
   const focus = process.env['BARQUE_LAB_CASES'];
   const tests = await withImages(stage, nodes, images, () =>
-    step(`the suite ran; its log is in ${reports}`, () => ran(stage, programs, operator.adminConf, focus)),
+    step(`run the suite; its log is in ${reports}`, () => runSuite(stage, programs, operator.adminConf, focus)),
   );
   const passed = tests.filter(({ State }) => State === 'passed');
-  const labelled = (label: string) => passed.filter((test) => nameOf(test).includes(`[${label}]`)).length;
+  const countWithLabel = (label: string) => passed.filter((test) => testName(test).includes(`[${label}]`)).length;
   const listed = z
     .array(z.unknown())
     .parse(load(await readFile(join(sources, 'test/conformance/testdata/conformance.yaml'), 'utf8')));
   say(
-    `        ${passed.length} of ${listed.length} conformance tests passed: ${labelled('Serial')} Serial, ${labelled('Slow')} Slow, ${labelled('Disruptive')} Disruptive`,
+    `        ${passed.length} of ${listed.length} conformance tests passed: ${countWithLabel('Serial')} Serial, ${countWithLabel('Slow')} Slow, ${countWithLabel('Disruptive')} Disruptive`,
   );
-  for (const test of tests) if (test.State !== 'passed') say(`        ${test.State}: ${nameOf(test)}`);
-  for (const name of leftOut) say(`        left out: ${name}`);
-  await step("every other test of upstream's list passed", () => {
-    assert.equal(passed.length, focus === undefined ? listed.length - leftOut.length : tests.length);
+  for (const test of tests) if (test.State !== 'passed') say(`        ${test.State}: ${testName(test)}`);
+  for (const name of skippedTests) say(`        left out: ${name}`);
+  await step('all upstream conformance tests pass, except the skipped ones', () => {
+    assert.equal(passed.length, focus === undefined ? listed.length - skippedTests.length : tests.length);
     assert.ok(passed.length > 0);
     return Promise.resolve();
   });
@@ -81,10 +81,10 @@ const spec = z.object({
   State: z.string(),
 });
 type Test = z.infer<typeof spec>;
-const nameOf = (test: Test): string => [...(test.ContainerHierarchyTexts ?? []), test.LeafNodeText].join(' ');
+const testName = (test: Test): string => [...(test.ContainerHierarchyTexts ?? []), test.LeafNodeText].join(' ');
 
 /** Runs the suite, and returns the tests that were not skipped. */
-async function ran({ lab, signal }: Stage, programs: Kit, kubeconfig: string, focus: string | undefined): Promise<Test[]> {
+async function runSuite({ lab, signal }: Stage, programs: Kit, kubeconfig: string, focus: string | undefined): Promise<Test[]> {
   await mkdir(reports, { recursive: true });
   const [log, report] = [join(reports, 'e2e.log'), join(reports, 'report.json')];
   await rm(report, { force: true });
@@ -92,7 +92,7 @@ async function ran({ lab, signal }: Stage, programs: Kit, kubeconfig: string, fo
     ...[programIn(programs, 'ginkgo'), `--procs=${processes}`, '--no-color', '--silence-skips', '--timeout=100m'],
     ...[
       '--label-filter=Conformance',
-      ...leftOut.map((name) => `--skip=${name}`),
+      ...skippedTests.map((name) => `--skip=${name}`),
       ...(focus === undefined ? [] : [`--focus=${focus}`]),
     ],
     ...[`--output-dir=${reports}`, '--json-report=report.json', programIn(programs, 'e2e.test'), '--'],

@@ -26,8 +26,8 @@ const gallery = (name: string): Omit<ImageContents, 'name'> => ({
   cmd: ['test-webserver'],
 });
 
-/** What stands in for the images of the conformance tests, by the last part of their repositories. */
-const standIns: Readonly<Record<string, Omit<ImageContents, 'name'>>> = {
+/** Substitutes for the images of the conformance tests, by the last segment of their repository. */
+const substitutes: Readonly<Record<string, Omit<ImageContents, 'name'>>> = {
   agnhost: { layers: [tools, agnhost], entrypoint: ['/agnhost'], cmd: ['pause'] },
   nautilus: gallery('nautilus'),
   kitten: gallery('kitten'),
@@ -49,17 +49,17 @@ export interface TestImages {
 }
 
 /**
- * Makes stand-ins for the suite's images, under the names that it asks for.
+ * Builds substitutes for the suite's images, under the names that it expects.
  * @param sources Kubernetes' source tree, which has files of some images
  */
 export async function testImages(stage: Stage, programs: Kit, sources: string): Promise<TestImages> {
   const { lab, signal } = stage;
   const listed = await run(programIn(programs, 'e2e.test'), ['--list-images'], { signal });
   const images = listed.split('\n').flatMap((name) => {
-    const contents = standIns[/^registry\.k8s\.io\/(?:e2e-test-images\/)?([^/:]+):/.exec(name)?.[1] ?? ''];
+    const contents = substitutes[/^registry\.k8s\.io\/(?:e2e-test-images\/)?([^/:]+):/.exec(name)?.[1] ?? ''];
     return contents ? [{ name, ...contents }] : [];
   });
-  assert.ok(images.length >= Object.keys(standIns).length, `the suite lists:\n${listed}`);
+  assert.ok(images.length >= Object.keys(substitutes).length, `the suite lists:\n${listed}`);
   const files = new Map([
     ...programs,
     ...['localhost.crt', 'localhost.key'].map((name) => [name, join(sources, 'test/images/agnhost/porter', name)] as const),
@@ -103,11 +103,11 @@ export async function withImages<T>(
       const piped = ['sh', '-c', 'exec "$@" <"$0"', join(directory, 'images.tar')];
       await Promise.all(nodes.map((node) => inLab(lab, [...piped, ...sshArgv(lab, node), command], { signal })));
       for (const image of parts) {
-        const places = [
+        const copyArgs = [
           `oci:${await layoutOf(directory, layout, image)}`,
           `docker://${image.name.replace('registry.k8s.io', registry)}`,
         ];
-        await inLab(lab, ['skopeo', '--insecure-policy', 'copy', '--preserve-digests', '--dest-tls-verify=false', ...places], {
+        await inLab(lab, ['skopeo', '--insecure-policy', 'copy', '--preserve-digests', '--dest-tls-verify=false', ...copyArgs], {
           signal,
         });
       }

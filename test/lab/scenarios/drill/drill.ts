@@ -11,14 +11,14 @@ import { healsAlone, losesHosts } from './interrupted.ts';
 import { passesBesideClient } from './measured.ts';
 import { failsWith, findsDefects } from './not-available.ts';
 
-/** Where the reports of the drills stay. */
+/** The directory for the drills' reports. */
 const reports = join(import.meta.dirname, '../../../../coverage/lab-drill');
 
-async function passes(stage: Stage, cluster: Cluster, endpoint: Endpoint): Promise<void> {
+async function checkDrillPasses(stage: Stage, cluster: Cluster, endpoint: Endpoint): Promise<void> {
   await checkHealthy(stage, cluster, endpoint);
   await passesBesideClient(stage, cluster, endpoint);
-  const exported = join(cluster.operator.workspace, 'exports');
-  await cp(exported, reports, { recursive: true, filter: (path) => /exports$|drill/.test(path) });
+  const exportsDirectory = join(cluster.operator.workspace, 'exports');
+  await cp(exportsDirectory, reports, { recursive: true, filter: (path) => /exports$|drill/.test(path) });
 }
 
 const withKeepalived: SharingScenario = {
@@ -26,7 +26,7 @@ const withKeepalived: SharingScenario = {
   shows: 'with Keepalived alone',
   minutes: 20,
   expectedSeconds: 230,
-  ...onStandardCluster('external', 'healthy', (stage, cluster) => passes(stage, cluster, 'keepalived')),
+  ...onStandardCluster('external', 'healthy', (stage, cluster) => checkDrillPasses(stage, cluster, 'keepalived')),
 };
 
 const balancers = ['haproxy', 'nginx'] as const;
@@ -43,17 +43,17 @@ const vip: Scenario = {
       shows: `with Keepalived and ${endpoint}`,
       minutes: 20,
       expectedSeconds: 270,
-      run: async (stage: Stage) => passes(stage, await deploy(stage, { endpoint: settingsOf(endpoint) }), endpoint),
+      run: async (stage: Stage) => checkDrillPasses(stage, await deploy(stage, { endpoint: settingsOf(endpoint) }), endpoint),
     })),
   ],
   run: async (stage) => {
     const cluster = await deploy(stage);
     const { operator, nodes } = cluster;
-    await passes(stage, cluster, 'keepalived');
+    await checkDrillPasses(stage, cluster, 'keepalived');
     for (const endpoint of balancers) {
       await operator.writeSpec(labSpec(nodes, { endpoint: settingsOf(endpoint) }));
-      await stage.step(`the endpoint becomes ${endpoint}`, () => succeeded(operator.run('apply')));
-      await passes(stage, cluster, endpoint);
+      await stage.step(`change the endpoint to ${endpoint}`, () => succeeded(operator.run('apply')));
+      await checkDrillPasses(stage, cluster, endpoint);
     }
   },
 };
@@ -92,7 +92,7 @@ const external: Scenario = {
     const cluster = await prepare(stage, { endpoint: settingsOf('external') });
     await withBalancer(stage, 'external', cluster, async () => {
       await stage.step('apply', () => succeeded(cluster.operator.run('apply')));
-      await stage.check('a load balancer without health checks', () =>
+      await stage.check('the drill reports a load balancer without health checks', () =>
         failsWith(stage, cluster, ['--fault', 'etcd-member'], 'drill.no-health-check'),
       );
     });

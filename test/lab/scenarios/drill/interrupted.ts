@@ -12,24 +12,24 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { faultLine } from '../../../../shared/operations/drill/verdict.ts';
 
 /** Prints whatever a fault has left on a node. */
-const traces = 'ls -d /run/barque/fault 2>/dev/null; ip xfrm policy list; ps -eo stat=,comm= | grep ^T; true';
+const listFaultLeftovers = 'ls -d /run/barque/fault 2>/dev/null; ip xfrm policy list; ps -eo stat=,comm= | grep ^T; true';
 
 /** Starts a drill of one fault, and sends Barque a signal as soon as that is injected. */
-async function signalled({ operator }: Cluster, fault: string, signal: 'SIGKILL' | 'SIGINT') {
-  const hit = { host: '', at: 0 };
+async function interruptDrill({ operator }: Cluster, fault: string, signal: 'SIGKILL' | 'SIGINT') {
+  const injection = { host: '', at: 0 };
   const barque = operator.operate(['drill', '--fault', fault], {
     onEvent: (event) => {
       if (event.type !== 'fault-injected') return;
-      Object.assign(hit, { host: event.host, at: event.at });
+      Object.assign(injection, { host: event.host, at: event.at });
       barque.kill(signal);
     },
   });
   const ended = await barque.ended;
-  assert.notEqual(hit.host, '', JSON.stringify(ended.problems));
-  return { ...hit, ended };
+  assert.notEqual(injection.host, '', JSON.stringify(ended.problems));
+  return { ...injection, ended };
 }
 
-async function allHealthy(stage: Stage, cluster: Cluster): Promise<void> {
+async function waitUntilHealthy(stage: Stage, cluster: Cluster): Promise<void> {
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
   for (const { name, role } of cluster.nodes) if (role === 'master') await isHealthy(stage, cluster, kubectl, name);
   await until('one holder of the VIP', 10, () => holderOf(stage, cluster), stage.signal);
@@ -40,23 +40,28 @@ export async function healsAlone(stage: Stage, cluster: Cluster): Promise<void> 
   const { lab, signal, say } = stage;
   for (const fault of timedFaults)
     await stage.check(`killed during ${fault}: the cluster recovers by itself`, async () => {
-      const { host, at, ended } = await signalled(cluster, fault, 'SIGKILL');
+      const { host, at, ended } = await interruptDrill(cluster, fault, 'SIGKILL');
       assert.equal(ended.status, null);
-      assert.notEqual(await onNode(lab, host, traces), '');
-      await until('no trace of the fault', 30, async () => (await onNode(lab, host, traces)) === '' || undefined, signal);
+      assert.notEqual(await onNode(lab, host, listFaultLeftovers), '');
+      await until(
+        'no trace of the fault',
+        30,
+        async () => (await onNode(lab, host, listFaultLeftovers)) === '' || undefined,
+        signal,
+      );
       const healed = Date.now();
-      await allHealthy(stage, cluster);
+      await waitUntilHealthy(stage, cluster);
       say(
         `        killed during ${fault} on ${host}: healed after ${((healed - at) / 1000).toFixed(0)} s, healthy after ${((Date.now() - at) / 1000).toFixed(0)} s`,
       );
     });
-  await stage.check('a cancel heals the fault at once, and deletes the pods of every earlier drill', async () => {
-    const { host, at, ended } = await signalled(cluster, 'master-network', 'SIGINT');
-    assert.equal(await onNode(lab, host, traces), '');
+  await stage.check('cancelling reverts the fault at once, and deletes the pods of all earlier drills', async () => {
+    const { host, at, ended } = await interruptDrill(cluster, 'master-network', 'SIGINT');
+    assert.equal(await onNode(lab, host, listFaultLeftovers), '');
     const healed = ended.events.find((event) => event.type === 'step-finished' && event.step === `heal-fault/${host}`);
     assert.ok(healed?.type === 'step-finished' && healed.outcome === 'changed');
     say(`        cancelled: healed after ${((healed.at - at) / 1000).toFixed(1)} s`);
-    await allHealthy(stage, cluster);
+    await waitUntilHealthy(stage, cluster);
     const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
     assert.equal(
       await kubectl(['get', 'namespaces', '-l', 'barque/drill', '--field-selector=status.phase=Active', '-o', 'name']),
@@ -69,19 +74,19 @@ export async function healsAlone(stage: Stage, cluster: Cluster): Promise<void> 
 export const losesHosts = (stage: Stage, cluster: Cluster): Promise<void> =>
   stage.check('a reboot and a power cut are measured', async () => {
     const { lab, signal } = stage;
-    let plug = Promise.resolve();
+    let powerCycle = Promise.resolve();
     const ended = await succeeded(
       drilled(stage, cluster, ['--fault', 'keepalived', '--reboot', 'm1', '--unplug', 'm3'], {
         onEvent: (event) => {
           if (event.type === 'fault-injected' && event.fault === 'unplug')
-            plug = off(lab, event.host).then(async () => {
+            powerCycle = off(lab, event.host).then(async () => {
               await sleep(15_000, undefined, { signal });
               await on(lab, event.host, { signal });
             });
         },
       }),
     );
-    await plug;
+    await powerCycle;
     assert.deepEqual(
       resultsOf(ended).map(({ fault }) => fault),
       ['keepalived', 'reboot', 'unplug'],

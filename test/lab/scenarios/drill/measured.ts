@@ -13,7 +13,7 @@ import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
 import { startWriters, writePeriodMs } from '../writer.ts';
 
-/** By how much the drill's figures may differ from those of the independent client, in ms. */
+/** How much the drill's downtimes may differ from those of the independent client. */
 const toleranceMs = 300;
 
 /** The longest outage of the API when a master is isolated, with an endpoint that Barque configures, in ms. */
@@ -22,7 +22,7 @@ const failoverMs = 3000;
 export const resultsOf = ({ events }: Ended): FaultResult[] =>
   events.flatMap((event) => (event.type === 'fault-measured' ? [event.result] : []));
 
-/** Runs `barque drill`, while it and the programs that answer its probes get processor time first. */
+/** Runs `barque drill`, with a high CPU priority for it and for the servers that it probes. */
 export async function drilled(
   { lab }: Stage,
   { operator }: Cluster,
@@ -35,7 +35,7 @@ export async function drilled(
 
 const seconds = (ms: number): string => (ms / 1000).toFixed(2);
 
-/** A whole drill passes, while a client of the lab's own writes on new connections and sees the same outages. */
+/** Checks that a full drill passes, and that an independent client, which writes on new connections, sees the same outages. */
 export async function passesBesideClient(
   stage: Stage,
   cluster: Cluster,
@@ -49,23 +49,24 @@ export async function passesBesideClient(
   const writer = startWriters(stage.lab, kubeconfig, namespace, from, ['new']).new;
   const ended = await drilled(stage, cluster, args).finally(writer.stop);
   const differences = resultsOf(ended).flatMap((result) => {
-    const of = (id: string) =>
+    const outageMs = (id: string) =>
       Math.max(0, ...result.probes.filter(({ probe }) => probe.includes(id)).map((one) => longestOutage(one)));
-    const seen = outage(writer.writes, 'write', result.injectedAt, result.endedAt - 1100).awayMs + subtractedMs - writePeriodMs;
-    // a client on the isolated node says nothing of the cluster
-    const isBlind = from.length > 0 && result.host === 'w1';
+    const clientOutageMs =
+      outage(writer.writes, 'write', result.injectedAt, result.endedAt - 1100).awayMs + subtractedMs - writePeriodMs;
+    // a client on the isolated node cannot measure the cluster
+    const isClientIsolated = from.length > 0 && result.host === 'w1';
     stage.say(
-      `        ${endpoint}, ${result.fault} on ${result.host}: writes ${seconds(of('api-write-new'))} s (independent client ${isBlind ? 'none' : seconds(seen)}), ` +
-        `reused ${seconds(of('-reused'))}, DNS ${seconds(of('dns'))}, Service ${seconds(of('service'))}, pod to pod ${seconds(of('pod-to-pod'))}`,
+      `        ${endpoint}, ${result.fault} on ${result.host}: writes ${seconds(outageMs('api-write-new'))} s (independent client ${isClientIsolated ? 'none' : seconds(clientOutageMs)}), ` +
+        `reused ${seconds(outageMs('-reused'))}, DNS ${seconds(outageMs('dns'))}, Service ${seconds(outageMs('service'))}, pod to pod ${seconds(outageMs('pod-to-pod'))}`,
     );
-    return isBlind ? [] : [Math.abs(of('api-write-new') - seen)];
+    return isClientIsolated ? [] : [Math.abs(outageMs('api-write-new') - clientOutageMs)];
   });
   await stage.check(`${endpoint}: the drill passes, and no acknowledged write is lost`, async () => {
     await succeeded(Promise.resolve(ended));
     assert.ok(resultsOf(ended).every(({ probes }) => probes.length === 7));
-    const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
+    const stored = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
     assert.deepEqual(
-      writer.writes.filter(({ ok, name }) => ok && !there.has(`configmap/${name}`)),
+      writer.writes.filter(({ ok, name }) => ok && !stored.has(`configmap/${name}`)),
       [],
     );
   });

@@ -8,49 +8,52 @@ import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { drilled } from './measured.ts';
 
-/** The drill fails, with this cause among its problems and no others than those that may follow from it. */
+/** Asserts that the drill fails with this problem code, and with no others except `allowedCodes`. */
 export async function failsWith(
   stage: Stage,
   cluster: Cluster,
   args: readonly string[],
   code: string,
-  ...also: string[]
+  ...allowedCodes: string[]
 ): Promise<void> {
   const { status, problems, events } = await drilled(stage, cluster, args);
   const all = [...problems, ...events.flatMap((event) => (event.type === 'run-finished' ? event.problems : []))];
   assert.ok(status === 1 || status === 2, `exit status ${String(status)}`);
   assert.deepEqual(
-    [...new Set(all.map((one) => one.code))].filter((one) => !also.includes(one)),
+    [...new Set(all.map((one) => one.code))].filter((one) => !allowedCodes.includes(one)),
     [code],
   );
   stage.say(`        ${code}: ${JSON.stringify(all.find((one) => one.code === code)?.params)}`);
 }
 
-/** Four defects of a cluster with a VIP and external etcd whose nodes are all Ready. The last one stays. */
+/** Injects four HA defects that leave all nodes Ready, in a cluster with a VIP and external etcd. The last one is not reverted. */
 export async function findsDefects(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, signal } = stage;
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
   const masters = cluster.nodes.filter(({ role }) => role === 'master');
   const addressOf = (name: string) => masters.find((node) => node.name === name)?.addresses[0] ?? '';
 
-  // whichever backup wins the election, one direction is not used by it
+  // test both directions: whichever backup wins the election uses only one
   for (const [first, second] of [
     [0, 1],
     [1, 0],
   ] as const)
-    await stage.check(`VRRP is blocked from the ${first === 0 ? 'lower' : 'higher'} backup to the other`, async () => {
-      const holder = await holderOf(stage, cluster);
-      const backups = masters.map(({ name }) => name).filter((name) => name !== holder);
-      const [unheard = '', deaf = ''] = [backups[first], backups[second]];
-      const policy = `src ${addressOf(unheard)} dst ${addressOf(deaf)} proto 112 dir in`;
-      await onNode(lab, deaf, `ip xfrm policy add ${policy} action block`);
-      await failsWith(stage, cluster, ['--fault', 'keepalived'], 'drill.split-brain').finally(() =>
-        onNode(lab, deaf, `ip xfrm policy delete ${policy}`),
-      );
-      await until('one holder of the VIP', 10, () => holderOf(stage, cluster), signal);
-    });
+    await stage.check(
+      `the drill detects VRRP blocked from the ${first === 0 ? 'lower' : 'higher'} backup to the other`,
+      async () => {
+        const holder = await holderOf(stage, cluster);
+        const backups = masters.map(({ name }) => name).filter((name) => name !== holder);
+        const [sender = '', receiver = ''] = [backups[first], backups[second]];
+        const policy = `src ${addressOf(sender)} dst ${addressOf(receiver)} proto 112 dir in`;
+        await onNode(lab, receiver, `ip xfrm policy add ${policy} action block`);
+        await failsWith(stage, cluster, ['--fault', 'keepalived'], 'drill.split-brain').finally(() =>
+          onNode(lab, receiver, `ip xfrm policy delete ${policy}`),
+        );
+        await until('one holder of the VIP', 10, () => holderOf(stage, cluster), signal);
+      },
+    );
 
-  await stage.check('a kubelet points at one master', async () => {
+  await stage.check('the drill detects a kubelet that points at a single master', async () => {
     const conf = '/etc/kubernetes/kubelet.conf';
     await onNode(
       lab,
@@ -62,9 +65,9 @@ export async function findsDefects(stage: Stage, cluster: Cluster): Promise<void
     );
   });
 
-  await stage.check('both DNS pods are on one node', async () => {
+  await stage.check('the drill detects that both DNS pods are on one node', async () => {
     const dns = ['-n', 'kube-system', 'pods', '-l', 'k8s-app=kube-dns'];
-    const nodesAre = (count: number) => async () => {
+    const runsOnNodes = (count: number) => async () => {
       const pods = await getObjects(kubectl, ...dns);
       return (
         (pods.length === 2 && pods.every(isReady) && new Set(pods.map(({ spec }) => spec?.nodeName)).size === count) || undefined
@@ -74,15 +77,15 @@ export async function findsDefects(stage: Stage, cluster: Cluster): Promise<void
     const others = cluster.nodes.map(({ name }) => name).filter((name) => name !== first?.spec?.nodeName);
     await kubectl(['cordon', ...others]);
     await kubectl(['-n', 'kube-system', 'delete', 'pod', second?.metadata.name ?? '']);
-    await until('CoreDNS on one node', 60, nodesAre(1), signal);
+    await until('CoreDNS on one node', 60, runsOnNodes(1), signal);
     await kubectl(['uncordon', ...others]);
     await failsWith(stage, cluster, [], 'drill.dns-on-one-node');
     // the remedy that the problem names
     await kubectl(['-n', 'kube-system', 'delete', 'pod', first?.metadata.name ?? '']);
-    await until('CoreDNS on two nodes', 60, nodesAre(2), signal);
+    await until('CoreDNS on two nodes', 60, runsOnNodes(2), signal);
   });
 
-  await stage.check('an etcd member is a learner', async () => {
+  await stage.check('the drill detects an etcd member that is still a learner', async () => {
     const { id = '' } = (await etcdSays(lab, 'm1', 'external')).members.find(({ name }) => name === 'm3') ?? {};
     await onNode(lab, 'm1', etcdctl('external', 'member', 'remove', BigInt(id).toString(16)));
     await onNode(lab, 'm3', 'systemctl stop barque-etcd && rm -rf /var/lib/etcd/member');

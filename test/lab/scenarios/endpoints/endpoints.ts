@@ -12,7 +12,7 @@ import { settingsOf, withBalancer } from './kinds.ts';
 import { holderOf } from './masters.ts';
 import { cutPower } from './power-cut.ts';
 
-const virtualAddress: SharingScenario = {
+const withVip: SharingScenario = {
   name: 'endpoints',
   shows:
     'the endpoint changes from Keepalived alone to HAProxy and NGINX while a client writes; the downtime after a power cut with each',
@@ -20,8 +20,8 @@ const virtualAddress: SharingScenario = {
   ...onStandardCluster('external', 'changed', async (stage, cluster) => {
     const { operator, nodes } = cluster;
     const kubeconfig = await readFile(operator.adminConf, 'utf8');
-    await stage.check('a neighbour with the same VRID and a higher priority changes nothing', () =>
-      besideNeighbour(stage, cluster),
+    await stage.check('another VRRP router with the same VRID and a higher priority does not move the VIP', () =>
+      checkForeignVrrpIgnored(stage, cluster),
     );
     await cutPower(stage, cluster, 'keepalived', 'holder');
     for (const endpoint of ['haproxy', 'nginx', 'keepalived'] as const) {
@@ -42,8 +42,8 @@ const virtualAddress: SharingScenario = {
   }),
 };
 
-/** As most routers and guides have it: by multicast. */
-const neighbour = `global_defs {
+/** Another VRRP router with the same VRID. It uses multicast, as most routers and guides do. */
+const foreignVrrpConfig = `global_defs {
   vrrp_version 3
 }
 vrrp_instance other {
@@ -57,11 +57,11 @@ vrrp_instance other {
 }
 `;
 
-/** The masters speak to each other by unicast, so neither side hears the other, and Barque need not look for a free VRID. */
-async function besideNeighbour(stage: Stage, cluster: Cluster): Promise<void> {
+/** The masters use unicast VRRP, so they and a multicast router ignore each other, and Barque needs no free VRID. */
+async function checkForeignVrrpIgnored(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, signal } = stage;
   const holder = await holderOf(stage, cluster);
-  await onNode(lab, 'w1', 'cat >/etc/keepalived/keepalived.conf && systemctl start keepalived', { input: neighbour });
+  await onNode(lab, 'w1', 'cat >/etc/keepalived/keepalived.conf && systemctl start keepalived', { input: foreignVrrpConfig });
   try {
     await until("the neighbour's address", 30, () => onNode(lab, 'w1', `ip -o address | grep -F ${networks[0]}.99/`), signal);
     // fifteen of its adverts
@@ -76,9 +76,9 @@ async function besideNeighbour(stage: Stage, cluster: Cluster): Promise<void> {
   }
 }
 
-const behind = (endpoint: 'node-local' | 'external', what: string): Scenario => ({
+const powerCutScenario = (endpoint: 'node-local' | 'external', description: string): Scenario => ({
   name: `endpoints-${endpoint}`,
-  shows: `the downtime after a power cut with ${what}`,
+  shows: `the downtime after a power cut with ${description}`,
   minutes: 20,
   run: async (stage) => {
     const cluster = await prepare(stage, { endpoint: settingsOf(endpoint) });
@@ -89,9 +89,9 @@ const behind = (endpoint: 'node-local' | 'external', what: string): Scenario => 
   },
 });
 
-/** What clients of each endpoint notice of a power cut. */
+/** Measures the API downtime after a power cut, for each kind of endpoint. */
 export const endpoints: readonly Scenario[] = [
-  virtualAddress,
-  behind('node-local', 'a load balancer on each worker'),
-  behind('external', "the customer's load balancer, which has no health checks"),
+  withVip,
+  powerCutScenario('node-local', 'a load balancer on each worker'),
+  powerCutScenario('external', "the customer's load balancer, which has no health checks"),
 ];

@@ -7,7 +7,7 @@ import { z } from 'zod';
 import { argvInLab } from '../../lab.ts';
 import type { Stage } from '../stage.ts';
 
-/** Kubernetes' own client with its one HTTP/2 connection, as a kubelet or a controller has it. */
+/** A client-go client with one long-lived HTTP/2 connection, like that of a kubelet or a controller. */
 export interface KeptConnection {
   /** The address of the API server that answers on it. @throws if none does within a second */
   readonly server: () => Promise<string>;
@@ -29,7 +29,10 @@ export async function keptConnection({ lab, signal, directory }: Stage, kubectl:
   ]);
   const server = async () => {
     const body = await new Promise<string>((resolve, reject) => {
-      get({ socketPath, path: '/api', signal: AbortSignal.timeout(1000) }, (answer) => resolve(text(answer))).on('error', reject);
+      get({ socketPath, path: '/api', signal: AbortSignal.timeout(1000) }, (response) => resolve(text(response))).on(
+        'error',
+        reject,
+      );
     });
     return versions.parse(JSON.parse(body)).serverAddressByClientCIDRs[0].serverAddress.replace(/:\d+$/, '');
   };

@@ -8,14 +8,14 @@ import type { Stage } from '../stage.ts';
 import { writeFile } from 'node:fs/promises';
 import { run } from '../../command.ts';
 
-/** Keepalived alone or with a load balancer, one on each worker, the customer's, or LVS. */
+/** The kinds of API endpoint: Keepalived alone or with a load balancer, a load balancer on each worker, an external one, or LVS. */
 export type Endpoint = 'keepalived' | 'haproxy' | 'nginx' | 'node-local' | 'external' | 'lvs';
 
 /** The port of the customer's load balancer, which is on the operator's machine. */
 const balancedPort = 8443;
 
-export function settingsOf(endpoint: Endpoint, card: 1 | 2 = 1): NonNullable<DeployOptions['endpoint']> {
-  const network = networks[card - 1] ?? networks[0];
+export function settingsOf(endpoint: Endpoint, nic: 1 | 2 = 1): NonNullable<DeployOptions['endpoint']> {
+  const network = networks[nic - 1] ?? networks[0];
   switch (endpoint) {
     case 'keepalived':
     case 'haproxy':
@@ -30,14 +30,14 @@ export function settingsOf(endpoint: Endpoint, card: 1 | 2 = 1): NonNullable<Dep
   }
 }
 
-/** Does some work while the customer's load balancer runs, if that is the endpoint. */
+/** Runs `work`. For an external endpoint, a simple load balancer runs meanwhile. */
 export async function withBalancer(stage: Stage, endpoint: Endpoint, cluster: Cluster, work: () => Promise<void>): Promise<void> {
-  const balancer = endpoint === 'external' ? await balance(stage, cluster) : undefined;
+  const balancer = endpoint === 'external' ? await startBalancer(stage, cluster) : undefined;
   await work().finally(() => balancer?.stdin.end());
 }
 
-async function balance({ lab, signal }: Stage, { nodes, card }: Cluster) {
-  const addresses = nodes.filter(({ role }) => role === 'master').map((node) => node.addresses[card - 1] ?? '');
+async function startBalancer({ lab, signal }: Stage, { nodes, card: nic }: Cluster) {
+  const addresses = nodes.filter(({ role }) => role === 'master').map((node) => node.addresses[nic - 1] ?? '');
   const script = join(import.meta.dirname, 'load-balancer.ts');
   const [file, ...args] = argvInLab(lab, [process.execPath, '--import', 'tsx', script, String(balancedPort), ...addresses]);
   const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'inherit'] });
@@ -48,7 +48,7 @@ async function balance({ lab, signal }: Stage, { nodes, card }: Cluster) {
   return child;
 }
 
-/** Does some work while Debian's HAProxy is the customer's load balancer, configured as the handbook recommends. */
+/** Runs `work` with Debian's HAProxy as the external load balancer, configured as the handbook recommends. */
 export async function withHaproxy({ lab, directory }: Stage, { nodes }: Cluster, work: () => Promise<void>): Promise<void> {
   const servers = nodes
     .filter(({ role }) => role === 'master')

@@ -1,18 +1,18 @@
-// A load balancer as many customers have them: it passes connections on to the first master that accepts them, in turns, and does not ask whether
-// that is ready. Usage: load-balancer.ts PORT ADDRESS...; ends with its input.
+// A round-robin TCP load balancer without health checks, as many sites have: the first master that accepts a connection gets it.
+// Usage: load-balancer.ts PORT ADDRESS...; exits when stdin closes.
 import { connect, createServer, type Socket } from 'node:net';
 
 const [, , port = '6443', ...masters] = process.argv;
-let turn = 0;
+let connectionCount = 0;
 
-/** Passes a connection on to a master, or to the next one if that does not accept it. */
-function passOn(client: Socket, left: readonly string[]): void {
-  const [host, ...others] = left;
+/** Forwards a connection to the first candidate that accepts it. */
+function forward(client: Socket, candidates: readonly string[]): void {
+  const [host, ...others] = candidates;
   if (host === undefined) return void client.destroy();
   const server = connect({ host, port: 6443, timeout: 2000 });
   const next = () => {
     server.destroy();
-    passOn(client, others);
+    forward(client, others);
   };
   server.once('error', next).once('timeout', next);
   server.once('connect', () => {
@@ -28,9 +28,9 @@ function passOn(client: Socket, left: readonly string[]): void {
 }
 
 const balancer = createServer({ pauseOnConnect: true }, (client) => {
-  const first = turn++ % masters.length;
+  const first = connectionCount++ % masters.length;
   client.on('error', () => client.destroy());
-  passOn(client, [...masters.slice(first), ...masters.slice(0, first)]);
+  forward(client, [...masters.slice(first), ...masters.slice(0, first)]);
 }).listen(Number(port), () => process.stdout.write('ready\n'));
 process.stdin.resume().once('end', () => {
   balancer.close();

@@ -32,7 +32,7 @@ interface Site {
   readonly writeSpec: (directors: readonly LabNode[]) => Promise<void>;
 }
 
-const nameOf = ({ addresses }: LabNode): string => endpointHostName('lvs', addresses[0] ?? '');
+const directorName = ({ addresses }: LabNode): string => endpointHostName('lvs', addresses[0] ?? '');
 
 export async function prepareSite(stage: Stage): Promise<Site> {
   const { lab } = stage;
@@ -40,21 +40,21 @@ export async function prepareSite(stage: Stage): Promise<Site> {
   const choose = (all: readonly LabNode[]) => all.filter(({ vm }) => !vm);
   const cluster = await prepare(stage, { workers: 3, vms, cpus: 1, endpoint, choose });
   const directors = (await list(lab)).filter(({ vm }) => vm);
-  const writeSpec = (some: readonly LabNode[]) =>
+  const writeSpec = (chosen: readonly LabNode[]) =>
     cluster.operator.writeSpec({
       ...labSpec(cluster.nodes, { endpoint }),
-      directors: some.map(({ addresses: [address = ''] }) => ({ address })),
+      directors: chosen.map(({ addresses: [address = ''] }) => ({ address })),
     });
   await writeSpec(directors);
-  await ownProcessors(stage);
+  await prioritizeDirectors(stage);
   return { cluster, whole: { ...cluster, nodes: [...cluster.nodes, ...directors], holders: 1 }, directors, writeSpec };
 }
 
 /**
- * A real director neither waits for the masters' processors nor takes them. So the emulators come first (among sessions, the kernel goes
- * by their autogroups), but not on one processor: when both are busy, they would stop the masters and the measuring clients.
+ * Real directors do not share CPUs with the masters. So the emulators get a high priority (across sessions the kernel schedules by
+ * autogroup), but are excluded from one CPU: otherwise two busy emulators would starve the masters and the measuring clients.
  */
-const ownProcessors = ({ lab }: Stage): Promise<unknown> =>
+const prioritizeDirectors = ({ lab }: Stage): Promise<unknown> =>
   run('sh', [
     '-c',
     `allowed=$(taskset -p $$); allowed=0x\${allowed##* }
@@ -73,21 +73,26 @@ const statusLine = z.object({
   directors: z.array(z.object({ host: z.string(), state: z.string(), pool: z.array(z.string()) })),
 });
 
-async function statusOf({ lab }: Stage, { operator: { workspace, secrets } }: Cluster) {
+async function readStatus({ lab }: Stage, { operator: { workspace, secrets } }: Cluster) {
   const argv = [process.execPath, program, 'status', '-w', workspace, '--secrets', secrets, '--json'];
   const stdout = await inLab(lab, ['sh', '-c', '"$@"; true', 'sh', ...argv]);
   return statusLine.parse(JSON.parse(stdout.trim().split('\n').at(-1) ?? ''));
 }
 
-const hasPools = (stage: Stage, { cluster }: Site, directors: readonly LabNode[], pool: readonly string[]): Promise<boolean> =>
+const waitForPools = (
+  stage: Stage,
+  { cluster }: Site,
+  directors: readonly LabNode[],
+  pool: readonly string[],
+): Promise<boolean> =>
   until(
     `the directors forward to ${pool.join(', ')}`,
     60,
     async () => {
-      const status = await statusOf(stage, cluster);
+      const status = await readStatus(stage, cluster);
       assert.deepEqual(
         status.directors,
-        directors.map((one) => ({ host: nameOf(one), state: 'running', pool })),
+        directors.map((one) => ({ host: directorName(one), state: 'running', pool })),
       );
       assert.equal(status.vipHolders.length, 1);
       return true;
@@ -95,62 +100,62 @@ const hasPools = (stage: Stage, { cluster }: Site, directors: readonly LabNode[]
     stage.signal,
   );
 
-async function spreads(stage: Stage, { operator, version, nodes }: Cluster): Promise<void> {
+async function checkLoadSpread(stage: Stage, { operator, version, nodes }: Cluster): Promise<void> {
   const kubectl = await kubectlOutside(stage, operator, version);
-  const answers: string[] = [];
-  while (answers.length < 60) answers.push(await kubectl(['get', '--raw', '/api']));
+  const responses: string[] = [];
+  while (responses.length < 60) responses.push(await kubectl(['get', '--raw', '/api']));
   const counts = nodes
     .filter(({ role }) => role === 'master')
-    .map(({ addresses: [address = ''] }) => answers.filter((answer) => answer.includes(`"${address}:6443"`)).length);
+    .map(({ addresses: [address = ''] }) => responses.filter((response) => response.includes(`"${address}:6443"`)).length);
   stage.say(`        60 connections to the VIP were answered by the masters as ${counts.join(', ')}`);
   assert.ok(counts.every((count) => count >= 15));
 }
 
-async function isClean({ lab }: Stage, { name }: LabNode): Promise<void> {
-  const traces = `ls -d /etc/barque /opt/barque /var/lib/barque/cluster /etc/systemd/system/barque* 2>/dev/null
+async function assertCleaned({ lab }: Stage, { name }: LabNode): Promise<void> {
+  const listLeftovers = `ls -d /etc/barque /opt/barque /var/lib/barque/cluster /etc/systemd/system/barque* 2>/dev/null
     grep ^TCP /proc/net/ip_vs; nft list ruleset | grep barque; ip -o address show to ${virtualAddress(1)}; grep 1 /proc/sys/net/ipv4/ip_forward; true`;
-  assert.equal(await onNode(lab, name, traces), '');
+  assert.equal(await onNode(lab, name, listLeftovers), '');
 }
 
 const all = ['m1', 'm2', 'm3'];
 
-async function membersFollow(stage: Stage, site: Site): Promise<void> {
+async function checkMembershipChanges(stage: Stage, site: Site): Promise<void> {
   const { lab, step, signal } = stage;
-  const { cluster, whole, directors, writeSpec } = site;
+  const { cluster, whole: withDirectors, directors, writeSpec } = site;
   const { operator } = cluster;
   const apply = () => succeeded(operator.run('apply'));
-  const configured = async () => (await onNode(lab, 'w2', 'grep -c real_server /etc/barque/lvs/keepalived.conf')).trim();
-  await step('a master leaves and joins again: the directors follow, and the VIP stays', async () => {
-    const holder = await holderOf(stage, whole);
+  const countRealServers = async () => (await onNode(lab, 'w2', 'grep -c real_server /etc/barque/lvs/keepalived.conf')).trim();
+  await step('a master is removed and added again: the directors update their pools, and the VIP does not move', async () => {
+    const holder = await holderOf(stage, withDirectors);
     await succeeded(operator.operate(['node', 'remove', 'm3']).ended);
-    assert.equal(await configured(), '2');
-    await hasPools(stage, site, directors, ['m1', 'm2']);
+    assert.equal(await countRealServers(), '2');
+    await waitForPools(stage, site, directors, ['m1', 'm2']);
     await writeSpec(directors);
     await apply();
-    await hasPools(stage, site, directors, all);
-    assert.equal(await holderOf(stage, whole), holder);
+    await waitForPools(stage, site, directors, all);
+    assert.equal(await holderOf(stage, withDirectors), holder);
   });
   await step('the director with the VIP is removed and cleaned, and added again', async () => {
-    const holder = await holderOf(stage, whole);
-    const staying = directors.filter(({ name }) => name !== holder);
-    await writeSpec(staying);
+    const holder = await holderOf(stage, withDirectors);
+    const remaining = directors.filter(({ name }) => name !== holder);
+    await writeSpec(remaining);
     await apply();
-    await hasPools(stage, site, staying, all);
-    for (const one of directors.filter(({ name }) => name === holder)) await isClean(stage, one);
+    await waitForPools(stage, site, remaining, all);
+    for (const one of directors.filter(({ name }) => name === holder)) await assertCleaned(stage, one);
     await writeSpec(directors);
     await apply();
-    await hasPools(stage, site, directors, all);
+    await waitForPools(stage, site, directors, all);
   });
   await step('LVS is stopped on both directors: an apply starts it', async () => {
     for (const name of vms) await onNode(lab, name, 'systemctl stop barque-lvs');
     assert.deepEqual(
-      (await statusOf(stage, cluster)).directors.map(({ state }) => state),
+      (await readStatus(stage, cluster)).directors.map(({ state }) => state),
       ['stopped', 'stopped'],
     );
     await apply();
-    await hasPools(stage, site, directors, all);
+    await waitForPools(stage, site, directors, all);
   });
-  await step('a director that is off is removed; when it comes back, it leaves the VIP to the other', async () => {
+  await step('a director that is off is removed; after it boots, it does not take the VIP', async () => {
     await off(lab, 'w3');
     await writeSpec(directors.slice(0, 1));
     const { warnings } = await apply();
@@ -159,7 +164,7 @@ async function membersFollow(stage: Stage, site: Site): Promise<void> {
     const hasPool = () => onNode(lab, 'w3', 'sh /etc/barque/lvs/director ready').then(() => true);
     await until('it runs LVS', 120, hasPool, signal);
     await apply();
-    assert.equal(await holderOf(stage, whole), 'w2');
+    assert.equal(await holderOf(stage, withDirectors), 'w2');
     await writeSpec(directors);
     await apply();
   });
@@ -172,19 +177,19 @@ const lvs: Scenario = {
   run: async (stage) => {
     const { lab, step, check, signal } = stage;
     const site = await prepareSite(stage);
-    const { cluster, whole, directors } = site;
+    const { cluster, whole: withDirectors, directors } = site;
     const { operator } = cluster;
     await step('the directors get a firewall that drops all but SSH', async () => {
-      const raise = `echo '${firewall}' >/etc/nftables.conf && systemctl enable --now nftables`;
-      await Promise.all(vms.map((name) => onNode(lab, name, raise)));
+      const enableFirewall = `echo '${firewall}' >/etc/nftables.conf && systemctl enable --now nftables`;
+      await Promise.all(vms.map((name) => onNode(lab, name, enableFirewall)));
     });
     await step('apply', () => succeeded(operator.run('apply')));
-    await check('requests spread over three masters', () => spreads(stage, cluster));
+    await check('requests spread over three masters', () => checkLoadSpread(stage, cluster));
     await cutPower(stage, cluster, 'lvs', 'behind');
-    await cutPower(stage, whole, 'lvs', 'holder');
-    await ownProcessors(stage);
-    await step('a reload of the firewalls deletes all rules, and the directors put theirs back', async () => {
-      await hasPools(stage, site, directors, all);
+    await cutPower(stage, withDirectors, 'lvs', 'holder');
+    await prioritizeDirectors(stage);
+    await step('a firewall reload flushes all rules, and the directors restore their own', async () => {
+      await waitForPools(stage, site, directors, all);
       await Promise.all(vms.map((name) => onNode(lab, name, 'systemctl reload nftables')));
       const kubectl = await kubectlOutside(stage, operator, cluster.version);
       await until('the API answers', 20, () => kubectl(['--request-timeout=2s', 'get', '--raw', '/readyz']), signal);
@@ -214,10 +219,10 @@ const members: Scenario = {
     });
     await step('apply', () => succeeded(operator.run('apply')));
     await applyAgain(stage, operator);
-    await membersFollow(stage, site);
+    await checkMembershipChanges(stage, site);
     await step('a reset cleans the directors', async () => {
       await succeeded(operator.operate(['reset', '--all', '--confirm', 'lab']).ended);
-      for (const one of directors) await isClean(stage, one);
+      for (const one of directors) await assertCleaned(stage, one);
     });
   },
 };

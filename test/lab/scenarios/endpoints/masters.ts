@@ -6,8 +6,8 @@ import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 
 /** The master that has the VIP. */
-export async function holderOf(stage: Stage, { nodes, card }: Cluster): Promise<string> {
-  const [holder, ...more] = await holdersOf(stage, nodes, card);
+export async function holderOf(stage: Stage, { nodes, card: nic }: Cluster): Promise<string> {
+  const [holder, ...more] = await holdersOf(stage, nodes, nic);
   if (holder === undefined || more.length > 0) throw new Error('not exactly one node holds the address');
   return holder;
 }
@@ -16,7 +16,7 @@ export async function holderOf(stage: Stage, { nodes, card }: Cluster): Promise<
 export async function lead(
   { lab, signal }: Stage,
   { nodes, topology }: Cluster,
-  wanted: (name: string) => boolean,
+  isSuitable: (name: string) => boolean,
 ): Promise<void> {
   const master = nodes.find((node) => node.role === 'master')?.name ?? '';
   await until(
@@ -25,8 +25,8 @@ export async function lead(
     async () => {
       const { members } = await etcdSays(lab, master, topology);
       const leader = members.find((member) => member.leads);
-      if (leader && wanted(leader.name)) return leader;
-      const next = members.find((member) => wanted(member.name));
+      if (leader && isSuitable(leader.name)) return leader;
+      const next = members.find((member) => isSuitable(member.name));
       if (leader && next) await onNode(lab, leader.name, etcdctl(topology, 'move-leader', BigInt(next.id).toString(16)));
       return undefined;
     },
@@ -35,10 +35,15 @@ export async function lead(
 }
 
 /** Waits until a master's own API server is ready and every node is Ready. */
-export async function isHealthy({ signal }: Stage, { nodes, card }: Cluster, kubectl: Kubectl, master: string): Promise<void> {
-  const address = nodes.find((node) => node.name === master)?.addresses[card - 1] ?? '';
+export async function isHealthy(
+  { signal }: Stage,
+  { nodes, card: nic }: Cluster,
+  kubectl: Kubectl,
+  master: string,
+): Promise<void> {
+  const address = nodes.find((node) => node.name === master)?.addresses[nic - 1] ?? '';
   await until(
-    `${master} is well`,
+    `${master} is healthy`,
     180,
     async () => {
       await kubectl(['--server', `https://${address}:6443`, 'get', '--raw', '/readyz']);

@@ -18,13 +18,13 @@ import { kit, programIn } from '../../kit/kit.ts';
 
 /** The budget for the longest time without a successful write. */
 const budgetMs = 3000;
-/** How long the writers are watched after the cut at least, in ms: longer than a load balancer takes to notice it. */
-const watched = 15_000;
+/** The minimum time to observe the writers after the power cut. It is longer than a load balancer needs to detect it. */
+const minObservationMs = 15_000;
 
-/** Which host loses its power: the one with the VIP, or another that a load balancer has led Kubernetes' client to. */
+/** Which host loses power: the VIP holder, or another master behind the load balancer, which serves the client-go connection. */
 export type Victim = 'holder' | 'behind';
 
-/** Cuts the power of a master that does not lead etcd, and starts it again. Reports what three clients of the endpoint notice. */
+/** Cuts the power of a master that is not the etcd leader, and starts it again. Reports the downtime of three clients. */
 export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, victim: Victim): Promise<void> =>
   stage.step(`${endpoint}: power cut of ${victim === 'holder' ? 'the host with the VIP' : 'a master behind it'}`, async () => {
     const { lab, signal, say } = stage;
@@ -32,23 +32,23 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
     const namespace = `written-${randomUUID()}`;
     await kubectl(['create', 'namespace', namespace]);
     const { from, kubeconfig } = await placeOfClients(stage, cluster, endpoint);
-    const { kept, name } = await connected(
+    const { connection, name } = await connectClient(
       stage,
       cluster,
       [...from, programIn(await kit(lab, cluster.version, say, signal), 'kubectl'), '--kubeconfig', kubeconfig],
       victim,
     );
     await lead(stage, cluster, (other) => other !== name);
-    const stopMoving = await serveFirst(lab);
+    const stopPrioritizing = await serveFirst(lab);
     const writers = Object.entries(startWriters(lab, kubeconfig, namespace, from));
     const downtimes: number[] = [];
     const report = (what: string, since: number, more: readonly string[] = []) => {
-      const figures = writers.map(([kind, { writes }]) => {
-        const { awayMs, failed, sent } = outage(writes, 'write', since, now() - 1100);
-        downtimes.push(awayMs);
-        return `${kind} connections ${(awayMs / 1000).toFixed(1)} s (${failed} of ${sent} writes failed)`;
+      const summaries = writers.map(([kind, { writes }]) => {
+        const { awayMs: downtimeMs, failed, sent } = outage(writes, 'write', since, now() - 1100);
+        downtimes.push(downtimeMs);
+        return `${kind} connections ${(downtimeMs / 1000).toFixed(1)} s (${failed} of ${sent} writes failed)`;
       });
-      say(`        ${endpoint}, ${victim}, ${what}: ${[...figures, ...more].join('; ')}`);
+      say(`        ${endpoint}, ${victim}, ${what}: ${[...summaries, ...more].join('; ')}`);
     };
     try {
       const writes = () =>
@@ -56,16 +56,16 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
       await until('the clients write', 60, writes, signal);
       const cutAt = now();
       await cut(lab, name);
-      const gone = off(lab, name);
+      const poweredOff = off(lab, name);
       const answered = await until(
         "Kubernetes' client has another server",
         90,
-        () => answeredByAnother(cluster, kept.server, name),
+        () => probeOtherServer(cluster, connection.server, name),
         signal,
         100,
       );
-      await gone;
-      await sleep(Math.max(0, cutAt + watched - now()), undefined, { signal });
+      await poweredOff;
+      await sleep(Math.max(0, cutAt + minObservationMs - now()), undefined, { signal });
       report('power cut', cutAt, [`Kubernetes' client ${((answered - cutAt) / 1000).toFixed(1)} s`]);
       const onAt = now();
       await on(lab, name, { signal });
@@ -73,11 +73,13 @@ export const cutPower = (stage: Stage, cluster: Cluster, endpoint: Endpoint, vic
       await sleep(5000, undefined, { signal });
       report('back again', onAt);
     } finally {
-      kept.close();
-      await Promise.all([stopMoving(), ...writers.map(([, writer]) => writer.stop())]);
+      connection.close();
+      await Promise.all([stopPrioritizing(), ...writers.map(([, writer]) => writer.stop())]);
     }
-    const there = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
-    const lost = writers.flatMap(([, { writes }]) => writes.filter((write) => write.ok && !there.has(`configmap/${write.name}`)));
+    const stored = new Set((await kubectl(['-n', namespace, 'get', 'configmaps', '-o', 'name'])).split('\n'));
+    const lost = writers.flatMap(([, { writes }]) =>
+      writes.filter((write) => write.ok && !stored.has(`configmap/${write.name}`)),
+    );
     assert.deepEqual(lost, [], 'acknowledged writes were lost');
     stage.budget(`${endpoint}, ${victim}: API downtime`, Math.max(...downtimes), budgetMs);
   });
@@ -95,24 +97,24 @@ const masterAt = ({ nodes }: Cluster, address: string): string =>
   nodes.find(({ addresses }) => addresses.includes(address))?.name ?? assert.fail(`${address} is no master`);
 
 /** Connects Kubernetes' client, and names the master that is to lose its power. */
-async function connected(stage: Stage, cluster: Cluster, kubectl: readonly string[], victim: Victim) {
+async function connectClient(stage: Stage, cluster: Cluster, kubectl: readonly string[], victim: Victim) {
   const holder = cluster.holders === 1 ? await holderOf(stage, cluster) : undefined;
-  // those that led to the wrong master stay open meanwhile, or a load balancer would choose it again
+  // connections to the wrong master stay open meanwhile, or the load balancer would choose it again
   const unsuitable: (() => void)[] = [];
   const connect = async () => {
-    const kept = await keptConnection(stage, kubectl);
-    unsuitable.push(kept.close);
-    const serving = masterAt(cluster, await kept.server());
+    const connection = await keptConnection(stage, kubectl);
+    unsuitable.push(connection.close);
+    const serving = masterAt(cluster, await connection.server());
     if (victim === 'behind' && serving === holder) return undefined;
     unsuitable.pop();
-    return { kept, name: victim === 'holder' ? (holder ?? assert.fail('nobody has the address')) : serving };
+    return { connection, name: victim === 'holder' ? (holder ?? assert.fail('nobody has the address')) : serving };
   };
   return await until('a connection to a suitable master', 30, connect, stage.signal).finally(() => {
     for (const close of unsuitable) close();
   });
 }
 
-/** The time of an answer that another master than the lost one gave. */
-async function answeredByAnother(cluster: Cluster, server: () => Promise<string>, lost: string): Promise<number | undefined> {
+/** Returns the current time if a master other than the lost one answers. */
+async function probeOtherServer(cluster: Cluster, server: () => Promise<string>, lost: string): Promise<number | undefined> {
   return masterAt(cluster, await server()) === lost ? undefined : now();
 }

@@ -3,22 +3,22 @@ import { installPackages } from '../debian-packages.ts';
 import type { Stage } from '../stage.ts';
 
 /** A firewall of Debian that lets in SSH and nothing else. */
-interface Raised {
+interface FirewallSetup {
   readonly packages: readonly string[];
   readonly script: string;
-  /** Makes it load its rules anew. */
+  /** The command that reloads its rules. */
   readonly again: string;
-  /** Prints its rules, both those in force and those that are kept. */
+  /** The command that prints its active and its saved rules. */
   readonly listed: string;
 }
 
-const ufw: Raised = {
+const ufw: FirewallSetup = {
   packages: ['ufw'],
   script: 'ufw default deny incoming; ufw default deny routed; ufw allow 22/tcp; ufw --force enable',
   again: 'ufw reload',
   listed: 'ufw status verbose; cat /etc/ufw/user.rules',
 };
-const nftables: Raised = {
+const nftables: FirewallSetup = {
   packages: ['nftables'],
   script: `cat >/etc/nftables.conf <<'X'
 flush ruleset
@@ -40,13 +40,13 @@ systemctl enable --now nftables`,
   again: 'systemctl reload nftables',
   listed: 'nft list table inet filter; cat /etc/nftables.conf',
 };
-const firewalld: Raised = {
+const firewalld: FirewallSetup = {
   packages: ['firewalld'],
   script: 'systemctl enable --now firewalld; firewall-cmd --state',
   again: 'firewall-cmd --reload',
   listed: 'firewall-cmd --list-all-zones; firewall-cmd --permanent --list-all-zones',
 };
-const iptables: Raised = {
+const iptables: FirewallSetup = {
   packages: ['iptables-persistent'],
   script: `cat >/etc/iptables/rules.v4 <<'X'
 *filter
@@ -69,8 +69,8 @@ systemctl enable netfilter-persistent; systemctl restart netfilter-persistent`,
 export const firewalls = { ufw, nftables, firewalld, iptables } as const;
 export type Firewall = keyof typeof firewalls;
 
-/** Which node has which: each kind is on one at least. */
-const ofNodes: Readonly<Record<string, Firewall>> = {
+/** Each kind of firewall is on at least one node. */
+const firewallByNode: Readonly<Record<string, Firewall>> = {
   m1: 'ufw',
   m2: 'nftables',
   m3: 'firewalld',
@@ -78,21 +78,23 @@ const ofNodes: Readonly<Record<string, Firewall>> = {
   w2: 'firewalld',
 };
 
-/** Installs a firewall on a node, by default the node's own, and has it let in nothing but SSH. */
+/** Installs and enables a firewall that allows only SSH; by default the kind that is assigned to the node. */
 export async function raise(stage: Stage, node: LabNode, firewall?: Firewall): Promise<void> {
-  const { packages, script } = firewall ? firewalls[firewall] : of(node.name);
+  const { packages, script } = firewall ? firewalls[firewall] : nodeFirewall(node.name);
   await installPackages(stage, node, packages);
   await onNode(stage.lab, node.name, `set -e; { ${script}; } >/dev/null`, { signal: stage.signal });
 }
 
-/** What a node's own firewall lists. */
-export const listedOn = ({ lab }: Pick<Stage, 'lab'>, name: string): Promise<string> => onNode(lab, name, of(name).listed);
+/** Lists the rules of a node's firewall. */
+export const listedOn = ({ lab }: Pick<Stage, 'lab'>, name: string): Promise<string> =>
+  onNode(lab, name, nodeFirewall(name).listed);
 
-/** Has a node's firewall load its rules anew, as its administrator may at any time. */
-export const loadAgain = ({ lab }: Pick<Stage, 'lab'>, name: string): Promise<string> => onNode(lab, name, of(name).again);
+/** Reloads a node's firewall, as an administrator may do at any time. */
+export const loadAgain = ({ lab }: Pick<Stage, 'lab'>, name: string): Promise<string> =>
+  onNode(lab, name, nodeFirewall(name).again);
 
-function of(name: string): Raised {
-  const kind = ofNodes[name];
+function nodeFirewall(name: string): FirewallSetup {
+  const kind = firewallByNode[name];
   if (kind === undefined) throw new Error(`no firewall for ${name}`);
   return firewalls[kind];
 }

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { inLab, type LabNode, onNode } from '../../lab.ts';
 import type { Stage } from '../stage.ts';
 
-/** A port on which something answers on every node, and that is nobody's business. */
+/** A port with a listener on every node, which the cluster does not use and the firewall must block. */
 export const strayPort = 9999;
 const stray = `systemd-run --quiet --unit stray socat TCP-LISTEN:${strayPort},fork,reuseaddr PIPE
 systemd-run --quiet --unit stray-udp socat -u UDP-RECV:${strayPort} OPEN:/run/stray,creat,append
@@ -37,10 +37,10 @@ export async function openPorts({ lab }: Pick<Stage, 'lab'>, node: LabNode, from
 }
 
 /** Whether UDP reaches the stray port of a node, from the operator's machine or from another node. */
-export async function takesStrayDatagrams({ lab }: Pick<Stage, 'lab'>, node: LabNode, also?: LabNode): Promise<boolean> {
-  const word = randomUUID();
-  const send = `echo ${word} >/dev/udp/${node.addresses[0] ?? ''}/${strayPort}`;
+export async function takesStrayDatagrams({ lab }: Pick<Stage, 'lab'>, node: LabNode, sender?: LabNode): Promise<boolean> {
+  const token = randomUUID();
+  const send = `echo ${token} >/dev/udp/${node.addresses[0] ?? ''}/${strayPort}`;
   await inLab(lab, ['bash', '--norc', '-c', send]);
-  if (also) await onNode(lab, also.name, send);
-  return (await onNode(lab, node.name, 'cat /run/stray')).includes(word);
+  if (sender) await onNode(lab, sender.name, send);
+  return (await onNode(lab, node.name, 'cat /run/stray')).includes(token);
 }

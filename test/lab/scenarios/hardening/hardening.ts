@@ -9,7 +9,7 @@ import { onStandardCluster, type SharingScenario } from '../shared-cluster.ts';
 import { whileWriting } from '../while-writing.ts';
 import { proveStrict, secretsInEtcd, yieldsToWorker } from './proofs.ts';
 
-/** A cluster in use gets strict hardening, and goes back to the standard. */
+/** Changes a running cluster to strict hardening, and back to standard. */
 export const hardening: SharingScenario = {
   name: 'hardening',
   shows:
@@ -21,16 +21,18 @@ export const hardening: SharingScenario = {
     const { operator, nodes } = cluster;
     const kubectl = await kubectlOutside(stage, operator, cluster.version);
     await kubectl(['create', 'secret', 'generic', 'earlier', '--from-literal=word=kept']);
-    const isKept = async () =>
+    const assertSecretUnchanged = async () =>
       assert.equal(await kubectl(['get', 'secret', 'earlier', '-o', 'jsonpath={.data.word}']), btoa('kept'));
-    await check('with the standard, VRRP from a worker is obeyed', async () => assert.ok(await yieldsToWorker(stage, cluster)));
+    await check('with standard hardening, a VRRP advertisement from a worker moves the VIP', async () =>
+      assert.ok(await yieldsToWorker(stage, cluster)),
+    );
 
     await operator.writeSpec({ ...labSpec(nodes), hardening: 'strict' });
-    await step('a pod that needs privileges is named, until its namespace allows it', async () => {
+    await step('a privileged pod blocks the apply until its namespace allows it', async () => {
       await kubectl(['-n', 'kube-public', 'run', 'agent', '--image=none', '--image-pull-policy=Never', '--privileged']);
       const ended = await operator.run('apply');
-      const told = ended.problems.map(({ code, params }) => [code, params]);
-      assert.deepEqual(told, [['check.pod-security', { namespaces: ['kube-public'] }]], lastWords(ended));
+      const problems = ended.problems.map(({ code, params }) => [code, params]);
+      assert.deepEqual(problems, [['check.pod-security', { namespaces: ['kube-public'] }]], lastWords(ended));
       await kubectl(['label', 'namespace', 'kube-public', 'pod-security.kubernetes.io/enforce=privileged']);
     });
     await whileWriting(stage, cluster, 'to strict, killed when one master encrypts', async () => {
@@ -53,14 +55,14 @@ export const hardening: SharingScenario = {
     });
     await whileWriting(stage, cluster, 'resumed', () => succeeded(operator.startInWorkspace('resume').ended));
     await proveStrict(stage, cluster);
-    await check('the earlier Secret is the same', isKept);
+    await check('the existing Secret is unchanged', assertSecretUnchanged);
     await applyAgain(stage, operator);
 
     await operator.writeSpec({ ...labSpec(nodes), hardening: 'standard' });
     await whileWriting(stage, cluster, 'back to standard', () => succeeded(operator.run('apply')));
-    await check('no Secret is encrypted, and the earlier one is the same', async () => {
+    await check('no Secret is encrypted, and the existing Secret is unchanged', async () => {
       assert.equal((await secretsInEtcd(stage, cluster)).encrypted, 0);
-      await isKept();
+      await assertSecretUnchanged();
     });
     await proveFromOutside(stage, cluster);
   }),

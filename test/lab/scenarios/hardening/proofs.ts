@@ -11,8 +11,8 @@ import { until } from '../until.ts';
 
 /** How many Secrets etcd has, and how many of them are encrypted. */
 export async function secretsInEtcd({ lab }: Stage, { topology }: Cluster): Promise<{ all: number; encrypted: number }> {
-  const printed = await onNode(lab, 'm1', etcdctl(topology, 'get', '--prefix', '/registry/secrets/', '-w', 'json'));
-  const { kvs } = z.object({ kvs: z.array(z.object({ value: z.string() })) }).parse(JSON.parse(printed));
+  const output = await onNode(lab, 'm1', etcdctl(topology, 'get', '--prefix', '/registry/secrets/', '-w', 'json'));
+  const { kvs } = z.object({ kvs: z.array(z.object({ value: z.string() })) }).parse(JSON.parse(output));
   return { all: kvs.length, encrypted: kvs.filter(({ value }) => atob(value).startsWith('k8s:enc:secretbox')).length };
 }
 
@@ -37,9 +37,9 @@ export async function proveStrict(stage: Stage, cluster: Cluster): Promise<void>
     assert.deepEqual([await anonymous('/readyz'), await anonymous('/version')], ['200', '401']);
     await assert.rejects(kubectl(['run', 'takes-over', '--image=none', '--privileged']), /violates PodSecurity/);
   });
-  await check('each administrator has the rights of one duty', async () => {
+  await check('each administrator group has only the permissions of its role', async () => {
     const { workspace } = cluster.operator;
-    const tried = ['patch nodes', 'create rolebindings', 'list clusterroles', 'get secrets', 'create pods'];
+    const actions = ['patch nodes', 'create rolebindings', 'list clusterroles', 'get secrets', 'create pods'];
     const expected = {
       system: ['patch nodes'],
       security: ['create rolebindings', 'list clusterroles'],
@@ -57,16 +57,20 @@ export async function proveStrict(stage: Stage, cluster: Cluster): Promise<void>
         '--group',
         `barque:${user}-admins`,
       ]);
-      const own = ['--kubeconfig', `${workspace}/exports/users/${user}.conf`];
-      const answers = await Promise.allSettled(tried.map((what) => kubectl([...own, 'auth', 'can-i', ...what.split(' ')])));
+      const kubeconfigArgs = ['--kubeconfig', `${workspace}/exports/users/${user}.conf`];
+      const results = await Promise.allSettled(
+        actions.map((action) => kubectl([...kubeconfigArgs, 'auth', 'can-i', ...action.split(' ')])),
+      );
       assert.deepEqual(
-        tried.filter((_, i) => answers[i]?.status === 'fulfilled'),
+        actions.filter((_, i) => results[i]?.status === 'fulfilled'),
         rights,
         user,
       );
     }
   });
-  await check('VRRP from a worker is not obeyed', async () => assert.equal(await yieldsToWorker(stage, cluster), false));
+  await check('a VRRP advertisement from a worker is ignored', async () =>
+    assert.equal(await yieldsToWorker(stage, cluster), false),
+  );
   await check('the scan finds the settings, and no listener with old ciphers', async () => {
     const { items } = await scannedAsModern(stage, cluster);
     const strict = items.filter(({ id }) => ['1.2.5', '1.2.15', '1.2.16', '1.2.27', '1.3.2', '1.4.1'].includes(id));
@@ -82,23 +86,28 @@ my $sum = unpack("%32n*", $from . $to . pack("nn", 112, 12) . $head . $address);
 $sum = ($sum & 0xffff) + ($sum >> 16) while $sum >> 16;
 for (1 .. 20) { send(S, $head . pack("n", ~$sum & 0xffff) . $address, 0, sockaddr_in(0, $to)) or die $!; select(undef, undef, undef, 0.1) }`;
 
-/** Whether the master with the VIP gives way to a worker of the lab that claims it. */
+/** Whether the VIP holder yields to a lab worker that advertises a higher priority. */
 export async function yieldsToWorker(stage: Stage, { nodes }: Cluster): Promise<boolean> {
   const [holder = ''] = await holdersOf(stage, nodes, 1);
   const [from = '', to = ''] = ['w1', holder].map((name) => nodes.find((node) => node.name === name)?.addresses[0]);
   const log = () => onNode(stage.lab, holder, 'cat /var/log/pods/*/keepalived/*.log');
   const before = await log();
   await onNode(stage.lab, 'w1', `perl -e '${adverts}' ${from} ${to} ${virtualAddress(1)}`);
-  await until('one master has it', 30, async () => (await holdersOf(stage, nodes, 1)).length === 1 || undefined, stage.signal);
-  const since = (await log()).slice(before.length);
-  assert.ok(since.includes(from), 'no advert has arrived');
-  return since.includes(`received advert from ${from} with higher priority`);
+  await until(
+    'one master holds the VIP',
+    30,
+    async () => (await holdersOf(stage, nodes, 1)).length === 1 || undefined,
+    stage.signal,
+  );
+  const newLog = (await log()).slice(before.length);
+  assert.ok(newLog.includes(from), 'no advert has arrived');
+  return newLog.includes(`received advert from ${from} with higher priority`);
 }
 
-/** What `barque scan` finds. */
+/** Runs `barque scan`, and reports a summary. */
 export async function scanned({ lab, say }: Stage, { operator: { workspace, secrets } }: Cluster): Promise<Scan> {
-  const printed = await inLab(lab, [process.execPath, program, 'scan', '-w', workspace, '--secrets', secrets, '--json']);
-  const line = printed.split('\n').find((one) => one.startsWith('{"type":"scan"')) ?? '';
+  const output = await inLab(lab, [process.execPath, program, 'scan', '-w', workspace, '--secrets', secrets, '--json']);
+  const line = output.split('\n').find((one) => one.startsWith('{"type":"scan"')) ?? '';
   const found = scan.extend({ type: z.literal('scan') }).parse(JSON.parse(line));
   const { items, listeners } = found;
   const others = items.filter(({ state }) => state !== 'recommended').map(({ id }) => id);
@@ -108,7 +117,10 @@ export async function scanned({ lab, say }: Stage, { operator: { workspace, secr
   return found;
 }
 
-/** The same, where every listener must be modern, and every kubelet must have a certificate of the cluster's CA. */
+/**
+ * Runs `barque scan`, and asserts that no listener accepts old ciphers and that every kubelet has a certificate from the cluster's
+ * CA.
+ */
 export async function scannedAsModern(stage: Stage, cluster: Cluster): Promise<Scan> {
   const found = await scanned(stage, cluster);
   assert.deepEqual(

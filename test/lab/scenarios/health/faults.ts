@@ -3,25 +3,25 @@ import type { ProblemCode } from '../../../../shared/problems/problem.ts';
 import { password } from '../../lab.ts';
 import { etcdctl, type Topology } from '../etcd.ts';
 
-/** Something that happens to a cluster in use. All commands are for a root shell on a node. */
+/** A fault of a running cluster. All commands run in a root shell on a node. */
 export interface Fault {
   readonly what: string;
-  /** The node on which it is planted, and which the finding must name unless it is `ofCluster`. */
+  /** The node on which the fault is injected. The finding must name it, unless the fault is cluster-wide (`ofCluster`). */
   readonly on: string;
   readonly ofCluster?: true;
-  /** A command, or the file whose certificate expires. */
+  /** The command that injects the fault, or the file whose certificate is to expire. */
   readonly plant: string | { readonly expires: string };
   readonly code: ProblemCode;
   readonly params?: Readonly<Record<string, string>>;
-  /** The finding's evidence has this. */
+  /** A pattern that the finding's evidence must match. */
   readonly evidence?: RegExp;
-  /** Succeeds once the fault is gone, whatever Barque says. */
+  /** A command that succeeds once the fault is repaired, independent of Barque. */
   readonly isGone: string;
-  /** What the finding tells a person to do. */
+  /** The manual repair that the finding advises. */
   readonly byHand?: string;
 }
 
-/** Faults that are planted together. */
+/** Faults that are injected and repaired together. */
 export interface FaultGroup {
   readonly title: string;
   readonly cure: 'repair' | 'discard-edits' | 'by-hand';
@@ -37,8 +37,8 @@ const kubeletClient = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 const restartKubelet = 'systemctl restart --no-block kubelet';
 const kill = (name: string): string => `pkill -9 -x ${name} || true`;
 
-/** A file is deleted or emptied. One without keys must come back as it was. */
-function lost(on: string, path: string, how: 'missing' | 'empty', then = 'true'): Fault {
+/** A deleted or emptied file. Unless it is a credential, the repair must restore the same content. */
+function lostFile(on: string, path: string, how: 'missing' | 'empty', then = 'true'): Fault {
   const before = `/var/tmp/before${path.replaceAll('/', '_')}`;
   const isCredential = /\/pki\/(?!ca\.crt|sa\.key)|^\/etc\/kubernetes\/[a-z-]+\.conf$/.test(path);
   return {
@@ -48,13 +48,13 @@ function lost(on: string, path: string, how: 'missing' | 'empty', then = 'true')
   };
 }
 
-const unit = (on: string, verb: 'stop' | 'disable', name: string): Fault => ({
+const unitFault = (on: string, verb: 'stop' | 'disable', name: string): Fault => ({
   ...{ what: `systemctl ${verb} ${name}`, on, plant: `systemctl ${verb} ${name}`, params: { unit: name } },
   code: verb === 'stop' ? 'drift.unit-stopped' : 'drift.unit-disabled',
   isGone: `systemctl is-enabled ${name} && systemctl is-active ${name}`,
 });
 
-const deleted = (namespace: string, object: string): Fault => ({
+const deletedObject = (namespace: string, object: string): Fault => ({
   ...{ what: `${object} deleted`, on: 'm1', ofCluster: true, code: 'health.add-on-missing', params: { object } },
   plant: `${kubectl} -n ${namespace} delete ${object}`,
   isGone: `${kubectl} -n ${namespace} get ${object}`,
@@ -63,64 +63,69 @@ const deleted = (namespace: string, object: string): Fault => ({
 /** The faults of `health-faults`. A comment names the public report of a fault, if it has one. */
 export function faultGroups(topology: Topology): FaultGroup[] {
   const isStacked = topology === 'stacked';
-  const member = (on: string, what: string, change: string): Fault => ({
+  const damagedMember = (on: string, what: string, change: string): Fault => ({
     ...{ what, on, code: 'health.etcd-member-damaged' },
     plant: `pkill -STOP -x etcd; ${change}; ${kill('etcd')}`,
     isGone: `${etcdctl(topology, 'endpoint', 'health', '--cluster')} && ls -d /var/lib/etcd/member/wal`,
   });
-  const noise = (path: string, at: number, bytes: number): string =>
+  const corrupt = (path: string, at: number, bytes: number): string =>
     `yes damaged | head -c ${bytes} | dd of=${path} bs=1 seek=${at} conv=notrunc`;
   const repair = (title: string, ...faults: readonly Fault[]): FaultGroup => ({ title, cure: 'repair', faults });
   return [
     repair(
       'static pods',
-      lost('m2', manifest('keepalived'), 'missing'),
-      lost('m3', manifest('kube-scheduler'), 'missing'),
-      lost('m1', manifest('kube-controller-manager'), 'empty'),
-      lost('m3', `${layout.config}/keepalived/keepalived.conf`, 'empty'),
+      lostFile('m2', manifest('keepalived'), 'missing'),
+      lostFile('m3', manifest('kube-scheduler'), 'missing'),
+      lostFile('m1', manifest('kube-controller-manager'), 'empty'),
+      lostFile('m3', `${layout.config}/keepalived/keepalived.conf`, 'empty'),
       // kubernetes/kubeadm#110
-      unit('w1', 'disable', 'kubelet.service'),
+      unitFault('w1', 'disable', 'kubelet.service'),
     ),
     repair(
       'kubelets',
       // kubernetes/kubernetes#73779
-      lost('w1', layout.kubeletConfig, 'empty', restartKubelet),
-      lost('m2', layout.kubeletFlags, 'missing'),
-      unit('m3', 'stop', 'kubelet.service'),
-      unit('m1', 'disable', containerd),
-      lost('m1', '/etc/sysctl.d/99-zz-barque.conf', 'missing'),
+      lostFile('w1', layout.kubeletConfig, 'empty', restartKubelet),
+      lostFile('m2', layout.kubeletFlags, 'missing'),
+      unitFault('m3', 'stop', 'kubelet.service'),
+      unitFault('m1', 'disable', containerd),
+      lostFile('m1', '/etc/sysctl.d/99-zz-barque.conf', 'missing'),
     ),
     repair(
       "the kubelets' credentials",
       // kubernetes/kubernetes#53288, #78758 and #98150
-      lost('w1', kubeletClient, 'missing', restartKubelet),
+      lostFile('w1', kubeletClient, 'missing', restartKubelet),
       {
         ...{ what: "the kubelet's client certificate expired", on: 'm2', plant: { expires: kubeletClient } },
         ...{ code: 'health.certificate-expired', params: { path: kubeletClient } },
         isGone: `${layout.bin}/kubectl --kubeconfig /etc/kubernetes/kubelet.conf get node m2`,
       },
-      lost('m3', '/etc/kubernetes/kubelet.conf', 'missing', restartKubelet),
-      lost('m1', '/etc/modules-load.d/barque.conf', 'empty'),
+      lostFile('m3', '/etc/kubernetes/kubelet.conf', 'missing', restartKubelet),
+      lostFile('m1', '/etc/modules-load.d/barque.conf', 'empty'),
     ),
     repair(
       'containerd, and more of the kubelet',
       // kubernetes/kubernetes#57631
-      lost('w1', `${pki}/ca.crt`, 'missing', restartKubelet),
-      unit('m2', 'stop', containerd),
-      lost('m3', layout.containerdConfig, 'empty'),
-      lost('m1', `${layout.units}/kubelet.service.d/10-kubeadm.conf`, 'missing', `systemctl daemon-reload; ${restartKubelet}`),
+      lostFile('w1', `${pki}/ca.crt`, 'missing', restartKubelet),
+      unitFault('m2', 'stop', containerd),
+      lostFile('m3', layout.containerdConfig, 'empty'),
+      lostFile(
+        'm1',
+        `${layout.units}/kubelet.service.d/10-kubeadm.conf`,
+        'missing',
+        `systemctl daemon-reload; ${restartKubelet}`,
+      ),
     ),
     repair(
       'no API server is left',
-      lost('m1', manifest('kube-apiserver'), 'missing'),
-      lost('m2', `${pki}/apiserver.crt`, 'empty', kill('kube-apiserver')),
-      lost('m3', `${pki}/sa.key`, 'missing', kill('kube-apiserver')),
-      lost('m1', layout.adminConf, 'missing'),
+      lostFile('m1', manifest('kube-apiserver'), 'missing'),
+      lostFile('m2', `${pki}/apiserver.crt`, 'empty', kill('kube-apiserver')),
+      lostFile('m3', `${pki}/sa.key`, 'missing', kill('kube-apiserver')),
+      lostFile('m1', layout.adminConf, 'missing'),
     ),
     repair(
       "etcd's write-ahead log, DNS and the kernel",
       // etcd-io/etcd#11220 and #11488
-      member('m2', "etcd's write-ahead log damaged", noise('$(ls /var/lib/etcd/member/wal/*.wal | tail -1)', 4096, 512)),
+      damagedMember('m2', "etcd's write-ahead log damaged", corrupt('$(ls /var/lib/etcd/member/wal/*.wal | tail -1)', 4096, 512)),
       {
         ...{ what: 'CoreDNS scaled to zero', on: 'm1', ofCluster: true, code: 'health.dns-scaled-down' },
         plant: `${kubectl} -n kube-system scale deployment coredns --replicas=0`,
@@ -130,35 +135,35 @@ export function faultGroups(topology: Topology): FaultGroup[] {
         ...{ what: 'IP forwarding off', on: 'w1', code: 'health.kernel-off' },
         ...{ plant: 'echo 0 >/proc/sys/net/ipv4/ip_forward', isGone: 'grep 1 /proc/sys/net/ipv4/ip_forward' },
       },
-      lost('w1', `${layout.bin}/kubelet`, 'missing'),
+      lostFile('w1', `${layout.bin}/kubelet`, 'missing'),
     ),
     repair(
       "etcd's data directory, kube-proxy and CNI",
       // etcd-io/etcd#2780
-      member('m3', "etcd's data directory emptied", 'rm -r /var/lib/etcd/member'),
+      damagedMember('m3', "etcd's data directory emptied", 'rm -r /var/lib/etcd/member'),
       // cloudnativelabs/kube-router#738
-      deleted('kube-system', 'daemonset/kube-proxy'),
+      deletedObject('kube-system', 'daemonset/kube-proxy'),
       // containers/podman#4202
-      lost('w1', '/etc/cni/net.d/10-flannel.conflist', 'missing'),
-      lost('m1', `${layout.cniBin}/bridge`, 'missing'),
+      lostFile('w1', '/etc/cni/net.d/10-flannel.conflist', 'missing'),
+      lostFile('m1', `${layout.cniBin}/bridge`, 'missing'),
     ),
     repair(
       "etcd's database, CoreDNS and Flannel",
       // etcd-io/etcd#10722 and #11949
-      member('m2', "etcd's database damaged", noise('/var/lib/etcd/member/snap/db', 0, 16384)),
+      damagedMember('m2', "etcd's database damaged", corrupt('/var/lib/etcd/member/snap/db', 0, 16384)),
       // coredns/deployment#280
-      deleted('kube-system', 'deployment/coredns'),
-      deleted('kube-flannel', 'daemonset/kube-flannel-ds'),
+      deletedObject('kube-system', 'deployment/coredns'),
+      deletedObject('kube-flannel', 'daemonset/kube-flannel-ds'),
     ),
     repair(
       'a stopped member, an image and a Service',
-      isStacked ? lost('m3', manifest('etcd'), 'missing') : unit('m3', 'stop', layout.etcdUnit),
+      isStacked ? lostFile('m3', manifest('etcd'), 'missing') : unitFault('m3', 'stop', layout.etcdUnit),
       {
         ...{ what: "kube-proxy's image deleted", on: 'w1', code: 'health.system-pod', params: { namespace: 'kube-system' } },
         plant: `${crictl} rmi $(${crictl} images | awk '/kube-proxy/ { print $3 }') && ${kill('kube-proxy')}`,
         isGone: 'pgrep -x kube-proxy',
       },
-      deleted('kube-system', 'service/kube-dns'),
+      deletedObject('kube-system', 'service/kube-dns'),
       {
         ...{ what: "the scheduler's certificate expired", on: 'm1', plant: { expires: '/etc/kubernetes/scheduler.conf' } },
         ...{ code: 'health.certificate-expired', params: { path: '/etc/kubernetes/scheduler.conf' } },
@@ -169,16 +174,16 @@ export function faultGroups(topology: Topology): FaultGroup[] {
       'a removed member, and a unit',
       // etcd-io/etcd#10828
       {
-        ...member('m1', "the first master's etcd member removed", ''),
+        ...damagedMember('m1', "the first master's etcd member removed", ''),
         plant:
           etcdctl(topology, 'member', 'remove', `$(${etcdctl(topology, 'member', 'list')} | grep ' m1,' | cut -d, -f1)`) +
           ' || true',
       },
-      lost('w1', `${layout.units}/kubelet.service`, 'missing', 'systemctl daemon-reload'),
+      lostFile('w1', `${layout.units}/kubelet.service`, 'missing', 'systemctl daemon-reload'),
     ),
     { title: 'edits', cure: 'discard-edits', faults: edits },
-    { title: 'what only a person can decide', cure: 'by-hand', faults: decisions },
-    { title: 'lost access', cure: 'by-hand', faults: access },
+    { title: 'what only a person can decide', cure: 'by-hand', faults: manualFaults },
+    { title: 'lost access', cure: 'by-hand', faults: accessFaults },
   ];
 }
 
@@ -224,7 +229,7 @@ const edits: readonly Fault[] = [
   },
 ];
 
-const decisions: readonly Fault[] = [
+const manualFaults: readonly Fault[] = [
   {
     ...{ what: 'a node cordoned', on: 'm1', code: 'health.node-cordoned' },
     ...{ plant: `${kubectl} cordon m1`, byHand: `${kubectl} uncordon m1` },
@@ -254,7 +259,7 @@ const decisions: readonly Fault[] = [
   },
 ];
 
-const access: readonly Fault[] = [
+const accessFaults: readonly Fault[] = [
   {
     ...{ what: 'the SSH password changed', on: 'w1', code: 'health.login-refused', params: { reason: 'login' } },
     ...{ plant: 'echo ops:another | chpasswd', byHand: `echo ops:${password} | chpasswd`, isGone: 'true' },

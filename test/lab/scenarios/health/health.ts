@@ -17,8 +17,11 @@ import { plantAndRepair } from './plant.ts';
 import { predictions } from './predict.ts';
 import { becomesHealthy, checkHealthy, healthOf } from './status.ts';
 
-/** Keepalived and the scheduler are gone from two masters and a kubelet is disabled: nothing calls that healthy, and an apply repairs it. */
-async function repairsHiddenFaults(stage: Stage, cluster: Cluster): Promise<void> {
+/**
+ * Removes Keepalived and the scheduler from two masters and disables a kubelet. No command may report that as healthy, and an apply
+ * must repair it.
+ */
+async function checkHiddenFaultsRepaired(stage: Stage, cluster: Cluster): Promise<void> {
   const { lab, step } = stage;
   const { operator } = cluster;
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
@@ -31,18 +34,21 @@ async function repairsHiddenFaults(stage: Stage, cluster: Cluster): Promise<void
       await until('the API', 30, async () => (await getObjects(kubectl, 'nodes')).every(isReady) || undefined, stage.signal);
     },
   );
-  await step('status exits with 1: the cluster would not survive m1, and three hosts would not come back', async () => {
-    const { exitStatus, masters: losses, tolerates, reboots } = await healthOf(stage, operator);
-    assert.deepEqual([exitStatus, tolerates], [1, 0]);
-    assert.deepEqual(
-      losses.filter(({ survives }) => survives !== 'yes'),
-      [{ host: 'm1', survives: 'no', lacks: ['endpoint', 'scheduler'] }],
-    );
-    assert.deepEqual(
-      reboots.filter(({ comesBack }) => comesBack === 'no').map(({ host }) => host),
-      ['m2', 'm3', 'w1'],
-    );
-  });
+  await step(
+    'status exits with 1: the cluster would not survive the loss of m1, and three hosts would not survive a reboot',
+    async () => {
+      const { exitStatus, masters: losses, tolerates, reboots } = await healthOf(stage, operator);
+      assert.deepEqual([exitStatus, tolerates], [1, 0]);
+      assert.deepEqual(
+        losses.filter(({ survives }) => survives !== 'yes'),
+        [{ host: 'm1', survives: 'no', lacks: ['endpoint', 'scheduler'] }],
+      );
+      assert.deepEqual(
+        reboots.filter(({ comesBack }) => comesBack === 'no').map(({ host }) => host),
+        ['m2', 'm3', 'w1'],
+      );
+    },
+  );
   await step('verify fails', async () => assert.equal((await operator.startInWorkspace('verify').ended).status, 1));
   await step('plan names the five faults', async () => {
     const { warnings, plan } = await operator.run('plan');
@@ -50,7 +56,7 @@ async function repairsHiddenFaults(stage: Stage, cluster: Cluster): Promise<void
     assert.deepEqual(drift.toSorted(), ['m2', 'm2', 'm3', 'm3', 'w1']);
     assert.ok(['m2', 'm3', 'w1'].every((host) => plan.some(({ id }) => id === `repair-node/${host}`)));
   });
-  await step('apply repairs them', async () => {
+  await step('apply repairs the five faults', async () => {
     const { seconds } = await succeeded(operator.run('apply'));
     stage.say(`        repaired in ${seconds.toFixed(1)} s`);
     await becomesHealthy(stage, operator, 0);
@@ -60,9 +66,9 @@ async function repairsHiddenFaults(stage: Stage, cluster: Cluster): Promise<void
 /** The groups of faults in two halves. */
 const halves = { files: [0, 5], 'etcd-and-edits': [5, Infinity] } as const;
 
-function faults(etcd: EtcdTopology): SharingScenario {
+function faultsScenario(etcd: EtcdTopology): SharingScenario {
   const name = `health-faults${etcd === 'stacked' ? '-stacked' : ''}`;
-  const planting = (groups: readonly FaultGroup[]) =>
+  const withFaults = (groups: readonly FaultGroup[]) =>
     onStandardCluster(etcd, 'healthy', async (stage, cluster) => {
       await checkHealthy(stage, cluster, `keepalived, ${etcd} etcd`);
       await plantAndRepair(stage, cluster, groups);
@@ -71,7 +77,7 @@ function faults(etcd: EtcdTopology): SharingScenario {
     name,
     shows: `faults of a running cluster, a few at a time, with ${etcd} etcd: each is named with its host, and most are repaired`,
     minutes: 45,
-    ...planting(faultGroups(etcd)),
+    ...withFaults(faultGroups(etcd)),
     parts: Object.entries(halves).map(([half, [from, to]]) => {
       const groups = faultGroups(etcd).slice(from, to);
       return {
@@ -79,29 +85,29 @@ function faults(etcd: EtcdTopology): SharingScenario {
         shows: groups.map(({ title }) => title).join('; '),
         minutes: 30,
         expectedSeconds: 90 + 75 * groups.length,
-        ...planting(groups),
+        ...withFaults(groups),
       };
     }),
   };
 }
 
-export const healthFaults: readonly SharingScenario[] = [faults('external'), faults('stacked')];
+export const healthFaults: readonly SharingScenario[] = [faultsScenario('external'), faultsScenario('stacked')];
 
-const predicting = (first: number, last: number) =>
+const withPredictions = (first: number, last: number) =>
   onStandardCluster('stacked', 'changed', (stage, cluster) => predictions(stage, cluster, first, last));
 
 export const healthPredictions: SharingScenario = {
   name: 'health-predictions',
   shows: 'ten seeded combinations of lost redundancy: a power cut of a master ends as status predicted',
   minutes: 60,
-  ...predicting(1, 10),
+  ...withPredictions(1, 10),
   // each has both outcomes
   parts: [1, 6].map((first) => ({
     name: `health-predictions/${first}-${first + 4}`,
     shows: `combinations ${first} to ${first + 4}`,
     minutes: 35,
     expectedSeconds: 670,
-    ...predicting(first, first + 4),
+    ...withPredictions(first, first + 4),
   })),
 };
 
@@ -110,7 +116,7 @@ export const healthApply: SharingScenario = {
   shows: 'a cluster with Ready nodes that has lost its redundancy is reported, is repaired by apply, and passes the drill',
   minutes: 30,
   ...onStandardCluster('external', 'healthy', async (stage, cluster) => {
-    await repairsHiddenFaults(stage, cluster);
+    await checkHiddenFaultsRepaired(stage, cluster);
     await applyAgain(stage, cluster.operator);
     await stage.check('the drill passes', async () => {
       await succeeded(drilled(stage, cluster));
@@ -142,14 +148,14 @@ export const healthReleased: Scenario = {
     await step(`deployed by ${releases.third}`, () => succeeded(operator.run('apply', { program })));
     await checkHealthy(stage, cluster, `made by ${releases.third}`);
     const started = await startsOn(lab, ['m1']);
-    await step('files are lost that only kubeadm and the templates can make again', async () => {
+    await step('delete files that only kubeadm and the templates can regenerate', async () => {
       await onNode(lab, 'm2', `cd ${layout.staticPods} && rm kube-scheduler.yaml keepalived.yaml && : >kube-apiserver.yaml`);
       await onNode(lab, 'm3', `rm ${layout.staticPods}/etcd.yaml ${layout.kubeletFlags}`);
       await onNode(lab, 'w1', `: >${layout.kubeletConfig} && rm ${layout.containerdConfig} && systemctl restart kubelet`);
       const { findings } = await healthOf(stage, operator);
       assert.equal(findings.filter(({ problem }) => problem.code === 'drift.file-lost').length, 7);
     });
-    await step('apply repairs them, restarts nothing on m1, and records a baseline', async () => {
+    await step('apply restores the files, restarts nothing on m1, and records a baseline', async () => {
       await succeeded(operator.run('apply'));
       const { findings } = await becomesHealthy(stage, operator, 0);
       assert.ok(!findings.some(({ problem }) => problem.code.startsWith('drift.')));

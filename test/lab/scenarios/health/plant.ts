@@ -10,50 +10,52 @@ import { until } from '../until.ts';
 import { type Fault, type FaultGroup } from './faults.ts';
 import { becomesHealthy, described, type Finding, healthOf } from './status.ts';
 
-const names = ({ on, ofCluster, code, params = {}, evidence }: Fault, { problem }: Finding): boolean =>
+const matchesFault = ({ on, ofCluster, code, params = {}, evidence }: Fault, { problem }: Finding): boolean =>
   problem.code === code &&
   problem.host === (ofCluster ? undefined : on) &&
   Object.entries(params).every(([key, value]) => problem.params[key] === value) &&
   (evidence?.test((problem.evidence ?? []).join('\n')) ?? true);
 
-/** Plants the faults group by group. Each must be named, and be gone after the one command of its group. */
+/** Injects the faults group by group. `barque status` must report each, and the group's single repair must remove it. */
 export async function plantAndRepair(stage: Stage, cluster: Cluster, groups: readonly FaultGroup[]): Promise<void> {
   const { step, say } = stage;
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
   const chosen = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
-  const played = groups.filter(({ title }) => chosen.test(title));
+  const selectedGroups = groups.filter(({ title }) => chosen.test(title));
   const written: string[] = [];
-  for (const group of played) {
+  for (const group of selectedGroups) {
     const name = `before-${Date.now()}`;
     await kubectl(['create', 'configmap', name]);
     written.push(name);
-    await step(`${group.title}: ${group.faults.length} faults are named`, () => planted(stage, cluster, group));
+    await step(`${group.title}: status reports all ${group.faults.length} faults`, () =>
+      injectAndAwaitFindings(stage, cluster, group),
+    );
     await step(`${group.title}: repaired ${group.cure === 'by-hand' ? 'by hand' : 'by one command'}`, async () => {
       await repairGroup(stage, cluster, group);
       for (const { on, isGone } of group.faults) await onNode(stage.lab, on, isGone);
-      await works(stage, kubectl, written);
+      await assertClusterWorks(stage, kubectl, written);
     });
   }
   const count = (...cures: readonly FaultGroup['cure'][]): number =>
-    played.filter(({ cure }) => cures.includes(cure)).flatMap(({ faults }) => faults).length;
+    selectedGroups.filter(({ cure }) => cures.includes(cure)).flatMap(({ faults }) => faults).length;
   say(
     `        ${count('repair', 'discard-edits', 'by-hand')} faults named; repaired: ${count('repair')} by \`repair\`, ` +
       `${count('discard-edits')} by \`repair --discard-edits\`, ${count('by-hand')} by hand`,
   );
 }
 
-async function planted(stage: Stage, { operator }: Cluster, { faults }: FaultGroup): Promise<void> {
+async function injectAndAwaitFindings(stage: Stage, { operator }: Cluster, { faults }: FaultGroup): Promise<void> {
   for (const { on, plant } of faults)
     await (typeof plant === 'string'
       ? onNode(stage.lab, on, plant)
       : expireFile(stage.lab, on, plant.expires, operator.workspace));
   await until(
-    'every fault is named',
+    'every fault is reported',
     120,
     async () => {
       const { findings, exitStatus } = await healthOf(stage, operator);
-      const unnamed = faults.filter((fault) => !findings.some((one) => names(fault, one))).map(({ what }) => what);
-      assert.ok(unnamed.length === 0, `${unnamed.join('; ')} is not among:\n${findings.map(described).join('\n')}`);
+      const unreported = faults.filter((fault) => !findings.some((one) => matchesFault(fault, one))).map(({ what }) => what);
+      assert.ok(unreported.length === 0, `${unreported.join('; ')} is not among:\n${findings.map(described).join('\n')}`);
       assert.ok(findings.every(({ cause, consequence, cure }) => cause !== '' && consequence !== '' && cure.length > 0));
       assert.equal(exitStatus, 1);
       return true;
@@ -63,7 +65,7 @@ async function planted(stage: Stage, { operator }: Cluster, { faults }: FaultGro
 }
 
 async function repairGroup(stage: Stage, { operator }: Cluster, { cure, faults }: FaultGroup): Promise<void> {
-  const repair = (...more: readonly string[]) => operator.operate(['repair', '-b', operator.bundle, ...more]).ended;
+  const repair = (...flags: readonly string[]) => operator.operate(['repair', '-b', operator.bundle, ...flags]).ended;
   if (cure === 'by-hand') {
     for (const { on, byHand = 'false' } of faults) await onNode(stage.lab, on, byHand);
     await becomesHealthy(stage, operator);
@@ -72,14 +74,15 @@ async function repairGroup(stage: Stage, { operator }: Cluster, { cure, faults }
   if (cure === 'discard-edits') {
     const ended = await repair();
     assert.equal(ended.status, 1, lastWords(ended));
-    for (const { on, isGone, what } of faults) await assert.rejects(onNode(stage.lab, on, isGone), `${what}: undone unasked`);
+    for (const { on, isGone, what } of faults)
+      await assert.rejects(onNode(stage.lab, on, isGone), `${what}: reverted without --discard-edits`);
   }
   await succeeded(repair(...(cure === 'repair' ? [] : ['--discard-edits'])));
   await becomesHealthy(stage, operator, 30);
 }
 
 /** Independent of Barque: no object is lost, and every node and system pod is Ready. */
-async function works({ signal }: Stage, kubectl: Kubectl, written: readonly string[]): Promise<void> {
+async function assertClusterWorks({ signal }: Stage, kubectl: Kubectl, written: readonly string[]): Promise<void> {
   await until(
     'every node and system pod is Ready',
     60,

@@ -12,14 +12,14 @@ import { becomesHealthy, described, healthOf } from './status.ts';
 const masters = ['m1', 'm2', 'm3'];
 const pods = ['keepalived', 'kube-scheduler', 'kube-controller-manager', 'kube-apiserver'] as const;
 
-/** What the masters lack, and the one that then loses power. */
+/** The components that are removed from masters, and the master that then loses power. */
 interface Combination {
   readonly lost: readonly { readonly part: (typeof pods)[number] | 'etcd'; readonly on: string }[];
   readonly victim: string;
 }
 
-/** Whether one master is left that can hold the VIP, and one each that can schedule and reconcile. Only such clusters are played. */
-const works = ({ lost }: Combination): boolean => {
+/** Whether some master can still hold the VIP, some schedule and some run the controllers. Only such combinations are tested. */
+const isFunctional = ({ lost }: Combination): boolean => {
   const has = (master: string, ...parts: readonly string[]) => !lost.some((one) => one.on === master && parts.includes(one.part));
   return (
     masters.filter((master) => has(master, 'etcd')).length >= 2 &&
@@ -36,18 +36,21 @@ const combination = fc
     }),
     victim: fc.constantFrom(...masters),
   })
-  .filter(works);
+  .filter(isFunctional);
 
 /** Twice as long as a scheduler's or controller manager's lease takes to move. */
 const observedSeconds = 45;
 
-/** For some of ten seeded combinations, counted from 1: asks Barque whether the cluster survives a master, cuts its power, and looks. Stacked etcd and a VIP. */
+/**
+ * Tests combinations `first` to `last` of ten seeded ones, counted from 1: reads Barque's prediction of whether the cluster survives
+ * the loss of a master, cuts that master's power, and compares. Needs stacked etcd and a VIP.
+ */
 export async function predictions(stage: Stage, cluster: Cluster, first: number, last: number): Promise<void> {
   const { lab, step, say, signal } = stage;
   const { operator } = cluster;
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
   const outcomes: boolean[] = [];
-  // Kubernetes notices the loss of a DNS pod later than this test looks, so one is kept out of harm's way
+  // Kubernetes detects a lost DNS pod only after this test's window, so one runs on the worker, which stays up
   await step('a DNS pod runs on w1', async () => {
     await kubectl(['-n', 'kube-system', 'scale', 'deployment', 'coredns', '--replicas=4']);
     const dns = () => getObjects(kubectl, '-n', 'kube-system', 'pods', '-l', 'k8s-app=kube-dns');
@@ -56,21 +59,21 @@ export async function predictions(stage: Stage, cluster: Cluster, first: number,
   for (const [at, { lost, victim }] of fc.sample(fc.noBias(combination), { seed: 55, numRuns: 10 }).entries()) {
     if (at + 1 < first || at + 1 > last) continue;
     const title = `without ${lost.map(({ part, on: host }) => `${part} on ${host}`).join(', ')}`;
-    const { survives, lacks } = await step(`${at + 1}. ${title}: the cluster still works`, async () => {
+    const { survives, lacks: missing } = await step(`${at + 1}. ${title}: the cluster still works`, async () => {
       for (const { part, on: host } of lost) await onNode(lab, host, `rm ${layout.staticPods}/${part}.yaml`);
       for (const { part, on: host } of lost) await onNode(lab, host, `while pgrep -x ${part.slice(0, 15)}; do sleep 0.5; done`);
-      await serves(stage, kubectl, `before-${at}`, 120);
+      await assertServes(stage, kubectl, `before-${at}`, 120);
       const { masters: losses, findings } = await healthOf(stage, operator);
       const loss = losses.find(({ host }) => host === victim);
       assert.ok(loss && loss.survives !== 'unknown', findings.map(described).join('\n'));
       return loss;
     });
-    await stage.check(`${victim} loses power: as predicted`, async () => {
+    await stage.check(`${victim} loses power, and the outcome matches the prediction`, async () => {
       await off(lab, victim);
-      const failure = await serves(stage, kubectl, `after-${at}`, observedSeconds).catch((error: unknown) => error);
+      const failure = await assertServes(stage, kubectl, `after-${at}`, observedSeconds).catch((error: unknown) => error);
       const observed = failure instanceof Error ? failure.message : 'it works';
       say(
-        `        ${title}; ${victim} off. Predicted: ${survives === 'yes' ? 'survives' : `lacks ${lacks.join(', ')}`}. Seen: ${observed}`,
+        `        ${title}; ${victim} off. Predicted: ${survives === 'yes' ? 'survives' : `lacks ${missing.join(', ')}`}. Seen: ${observed}`,
       );
       outcomes.push(failure === undefined);
       assert.equal(failure === undefined, survives === 'yes');
@@ -88,21 +91,21 @@ export async function predictions(stage: Stage, cluster: Cluster, first: number,
 }
 
 /** Independent of Barque: a Deployment is written through the VIP, gets a pod, and the pod a node; DNS accepts a connection. */
-async function serves({ lab, signal }: Stage, kubectl: Kubectl, name: string, seconds: number): Promise<undefined> {
+async function assertServes({ lab, signal }: Stage, kubectl: Kubectl, name: string, seconds: number): Promise<undefined> {
   const deadline = performance.now() + seconds * 1000;
-  const within = (what: string, look: () => Promise<unknown>) =>
-    until(what, Math.max(0, deadline - performance.now()) / 1000, look, signal).catch((cause: unknown) => {
+  const within = (what: string, poll: () => Promise<unknown>) =>
+    until(what, Math.max(0, deadline - performance.now()) / 1000, poll, signal).catch((cause: unknown) => {
       throw new Error(`no ${what}`, { cause });
     });
-  const quickly = (...args: readonly string[]) => kubectl(['--request-timeout=3s', ...args]);
-  // a write whose answer was lost has made its object
+  const fastKubectl = (...args: readonly string[]) => kubectl(['--request-timeout=3s', ...args]);
+  // a write whose response was lost may have created its object, so each attempt has a new name
   let attempt = 0;
-  await within('write', () => quickly('create', 'deployment', `${name}-${++attempt}`, '--image=none'));
-  const made = `${name}-${attempt}`;
-  const pod = async () => (await getObjects((args) => quickly(...args), 'pods', '-l', `app=${made}`))[0];
+  await within('write', () => fastKubectl('create', 'deployment', `${name}-${++attempt}`, '--image=none'));
+  const deploymentName = `${name}-${attempt}`;
+  const pod = async () => (await getObjects((args) => fastKubectl(...args), 'pods', '-l', `app=${deploymentName}`))[0];
   await within('pod', pod);
   await within('scheduling', async () => (await pod())?.spec?.nodeName);
   await within('DNS', () => onNode(lab, 'w1', "timeout 1 bash -c '</dev/tcp/10.96.0.10/53'"));
-  await within('write', () => quickly('delete', 'deployments', '--all', '--wait=false'));
+  await within('write', () => fastKubectl('delete', 'deployments', '--all', '--wait=false'));
   return undefined;
 }

@@ -29,7 +29,7 @@ export function healthIn(lines: readonly string[], exitStatus: number): Health {
 export const described = ({ severity, problem: { host = '-', code, params } }: Pick<Finding, 'severity' | 'problem'>): string =>
   `${severity} ${host} ${code} ${JSON.stringify(params)}`;
 
-/** Waits until `barque status` has no finding but advice, and exits with 0. */
+/** Waits until `barque status` has only advisory findings, and exits with 0. */
 export const becomesHealthy = (stage: Stage, operator: Operator, seconds = 180): Promise<Health> =>
   until(
     'healthy',
@@ -44,7 +44,7 @@ export const becomesHealthy = (stage: Stage, operator: Operator, seconds = 180):
 
 /** Checks that `barque status` has only advice, that the cluster tolerates the loss of a master, and that every host would survive a reboot. */
 export const checkHealthy = (stage: Stage, { operator }: Cluster, what: string, seconds = 0): Promise<void> =>
-  stage.check(`${what}: status has no finding but advice`, async () => {
+  stage.check(`${what}: status has only advisory findings`, async () => {
     const { findings, tolerates, reboots } = await becomesHealthy(stage, operator, seconds);
     assert.deepEqual([tolerates, reboots.filter(({ comesBack }) => comesBack !== 'yes')], [1, []]);
     stage.say(`        ${what}: ${findings.map(({ problem }) => problem.code).join(', ')}`);

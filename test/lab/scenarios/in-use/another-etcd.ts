@@ -12,19 +12,19 @@ const version = '3.6.17';
  * digest of the image. The real program is the same.
  */
 export const bundleWithAnotherEtcd = (stage: Stage, bundle: string): Promise<string> =>
-  changedBundle(stage, bundle, async (held, blobs) => {
-    const parts = await Promise.all(held.map((part) => another(blobs, part)));
-    if (parts.every((part, i) => part === held[i])) throw new Error('the bundle has no etcd');
+  changedBundle(stage, bundle, async (original, blobs) => {
+    const parts = await Promise.all(original.map((part) => replacePart(blobs, part)));
+    if (parts.every((part, i) => part === original[i])) throw new Error('the bundle has no etcd');
     return parts;
   });
 
-async function another(blobs: BundleBlobs, part: BundlePart): Promise<BundlePart> {
-  if (part.kind === 'binary' && part.name === 'etcd') return await anotherProgram(blobs, part);
-  if (part.kind === 'image' && part.name.includes('/etcd:')) return await anotherImage(blobs, part);
+async function replacePart(blobs: BundleBlobs, part: BundlePart): Promise<BundlePart> {
+  if (part.kind === 'binary' && part.name === 'etcd') return await replaceBinary(blobs, part);
+  if (part.kind === 'image' && part.name.includes('/etcd:')) return await replaceImage(blobs, part);
   return part;
 }
 
-async function anotherProgram({ read, store }: BundleBlobs, part: BinaryPart): Promise<BinaryPart> {
+async function replaceBinary({ read, store }: BundleBlobs, part: BinaryPart): Promise<BinaryPart> {
   const stored = await read(part.digest);
   const program = part.compression === 'gzip' ? gunzipSync(stored) : stored;
   // additional bytes at the end of a program have no effect
@@ -33,8 +33,8 @@ async function anotherProgram({ read, store }: BundleBlobs, part: BinaryPart): P
   return { ...part, ...blob, version, compression: 'gzip', installed: described(other) };
 }
 
-/** Its manifest only has an additional annotation. */
-async function anotherImage({ read, store }: BundleBlobs, part: ImagePart): Promise<ImagePart> {
+/** Changes the image's digest by adding an annotation to its manifest. */
+async function replaceImage({ read, store }: BundleBlobs, part: ImagePart): Promise<ImagePart> {
   const document = z.record(z.string(), z.unknown()).parse(JSON.parse((await read(part.digest)).toString('utf8')));
   const other = { ...document, annotations: { 'org.opencontainers.image.version': version } };
   return { ...part, ...(await store(Buffer.from(JSON.stringify(other)))) };

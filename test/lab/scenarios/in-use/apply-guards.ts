@@ -29,24 +29,24 @@ export const applyGuards: Scenario = {
   ...oneAfterAnother([withEtcd('external'), withEtcd('stacked')]),
 };
 
-/** Runs the cases one after the other. After one that damages the cluster, a new one is created for the others. */
+/** Runs the cases in order. If a case damages the cluster, a new cluster is deployed for the rest. */
 async function runCases(stage: Stage, etcd: 'external' | 'stacked', chosen: readonly Case[]): Promise<void> {
   let inUse: ClusterInUse | undefined;
   const passed = new Set<Case>();
   const stopUsing = async () => {
     if (!inUse) return;
-    stage.say(`        ${figures(inUse)}`);
+    stage.say(`        ${formatWriteStats(inUse)}`);
     await inUse.close();
     inUse = undefined;
   };
   try {
-    for (const one of chosen) {
+    for (const testCase of chosen) {
       const current = (inUse ??= await startUsing(stage, await deploy(stage, { etcd })));
-      await stage.check(`${etcd} etcd, ${one.changed}: ${titles[expectationOf(one, etcd)]}`, async () => {
-        await runCase(current, one);
-        passed.add(one);
+      await stage.check(`${etcd} etcd, ${testCase.changed}: ${titles[expectationOf(testCase, etcd)]}`, async () => {
+        await runCase(current, testCase);
+        passed.add(testCase);
       });
-      if (passed.has(one) || one === chosen.at(-1) || (await isUsable(current))) continue;
+      if (passed.has(testCase) || testCase === chosen.at(-1) || (await isUsable(current))) continue;
       await stopUsing();
       await down(stage.lab);
     }
@@ -61,7 +61,7 @@ const titles: Readonly<Record<Expectation, string>> = {
 };
 
 /** Reports failed writes: a refusal must not cause any, but the damage of a case may. */
-function figures({ writer }: ClusterInUse): string {
-  const { awayMs, failed, sent } = writer.away();
-  return `${sent} writes, ${failed} failed, the endpoint was away for ${(awayMs / 1000).toFixed(1)} s at most`;
+function formatWriteStats({ writer }: ClusterInUse): string {
+  const { awayMs: downtimeMs, failed, sent } = writer.away();
+  return `${sent} writes, ${failed} failed, the endpoint was away for ${(downtimeMs / 1000).toFixed(1)} s at most`;
 }

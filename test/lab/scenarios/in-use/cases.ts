@@ -27,7 +27,7 @@ export interface Case {
   readonly away?: string;
   /** The processes that the kubelet may restart meanwhile because of the damage. */
   readonly restarted?: readonly string[];
-  /** Words that the remedies of the refusal must contain. */
+  /** A pattern that one of the refusal's remedies must match. */
   readonly leadsTo?: RegExp;
   /** What must work after the refusal. */
   readonly then?: (on: ClusterInUse) => Promise<void>;
@@ -36,18 +36,21 @@ export interface Case {
 export const expectationOf = ({ expect }: Case, etcd: Topology): Expectation =>
   typeof expect === 'string' ? expect : expect[etcd === 'stacked' ? 'stacked' : 'own'];
 
-type Row = Spec['nodes'][number];
-const rows = (change: (all: readonly Row[]) => Row[]) => (spec: Spec) => ({ ...spec, nodes: change(spec.nodes) });
-const row = (name: string, change: Partial<Row>) =>
-  rows((all) => all.map((one) => (one.name === name ? { ...one, ...change } : one)));
-const isMaster = (one: Row) => one.roles.includes('master');
+type NodeEntry = Spec['nodes'][number];
+const changeNodes = (change: (all: readonly NodeEntry[]) => NodeEntry[]) => (spec: Spec) => ({
+  ...spec,
+  nodes: change(spec.nodes),
+});
+const changeNode = (name: string, change: Partial<NodeEntry>) =>
+  changeNodes((all) => all.map((one) => (one.name === name ? { ...one, ...change } : one)));
+const isMaster = (one: NodeEntry) => one.roles.includes('master');
 
 const renamedAndRestored = (node: string): Pick<Case, 'damage' | 'repair'> => ({
   damage: renameHost(node, `${node}-renamed`),
   repair: renameHost(node, node),
 });
 
-/** An API server whose own certificate for etcd has expired is not alive (/livez asks etcd), so the kubelet restarts it after a while. */
+/** An API server whose etcd client certificate has expired fails /livez, so the kubelet eventually restarts it. */
 const lockedOut = ['kube-apiserver'];
 
 /** The least harmful first. After a case with permanent damage a new cluster is created. */
@@ -56,13 +59,13 @@ export const cases: readonly Case[] = [
   {
     changed: 'rows of masters in another order',
     expect: 'no-change',
-    spec: rows((all) => [
+    spec: changeNodes((all) => [
       ...all.filter(isMaster).slice(1),
       ...all.filter(isMaster).slice(0, 1),
       ...all.filter((one) => !isMaster(one)),
     ]),
   },
-  { changed: 'all rows reversed', expect: 'no-change', spec: rows((all) => [...all].reverse()) },
+  { changed: 'all rows reversed', expect: 'no-change', spec: changeNodes((all) => [...all].reverse()) },
   {
     changed: 'merge.kubeadm.cluster.dns',
     expect: 'refused',
@@ -71,14 +74,14 @@ export const cases: readonly Case[] = [
       merge: { ...spec.merge, kubeadm: { ...spec.merge?.kubeadm, cluster: { dns: { disabled: true } } } },
     }),
   },
-  { changed: 'a worker’s row removed', expect: 'refused', spec: rows((all) => all.filter(({ name }) => name !== 'w1')) },
-  { changed: 'a master’s row removed', expect: 'refused', spec: rows((all) => all.filter(({ name }) => name !== 'm3')) },
-  { changed: 'hostname of a worker’s row', expect: 'refused', spec: row('w1', { hostname: 'w1-renamed' }) },
-  { changed: 'hostname of a master’s row', expect: 'refused', spec: row('m2', { hostname: 'm2-renamed' }) },
+  { changed: 'a worker’s row removed', expect: 'refused', spec: changeNodes((all) => all.filter(({ name }) => name !== 'w1')) },
+  { changed: 'a master’s row removed', expect: 'refused', spec: changeNodes((all) => all.filter(({ name }) => name !== 'm3')) },
+  { changed: 'hostname of a worker’s row', expect: 'refused', spec: changeNode('w1', { hostname: 'w1-renamed' }) },
+  { changed: 'hostname of a master’s row', expect: 'refused', spec: changeNode('m2', { hostname: 'm2-renamed' }) },
   {
     changed: 'name of a worker’s row',
     expect: 'refused',
-    spec: rows((all) => all.map((one) => (one.name === 'w1' ? { ...one, name: 'w9' } : one))),
+    spec: changeNodes((all) => all.map((one) => (one.name === 'w1' ? { ...one, name: 'w9' } : one))),
   },
   { changed: 'a worker’s host renamed', expect: 'refused', ...renamedAndRestored('w1') },
   { changed: 'a master’s host renamed', expect: 'refused', ...renamedAndRestored('m2') },
@@ -121,8 +124,8 @@ export const cases: readonly Case[] = [
     leadsTo: /certs renew/,
     then: async (inUse) => {
       await restartAll(inUse);
-      const again = await inUse.cluster.operator.run('apply');
-      assert.deepEqual([...new Set(again.problems.map(({ code }) => code))], ['cluster.locked-out']);
+      const secondApply = await inUse.cluster.operator.run('apply');
+      assert.deepEqual([...new Set(secondApply.problems.map(({ code }) => code))], ['cluster.locked-out']);
       await succeeded(startRenewal(inUse.stage, inUse.cluster).ended);
       await allReady(inUse);
     },
@@ -134,8 +137,8 @@ export const cases: readonly Case[] = [
     away: 'm1',
     then: async ({ stage, writer }) => {
       const from = writer.writes.length;
-      const goesOn = () => Promise.resolve(writer.writes.slice(from).some(({ ok }) => ok) || undefined);
-      await until('a write after the refusal', 30, goesOn, stage.signal);
+      const hasNewWrite = () => Promise.resolve(writer.writes.slice(from).some(({ ok }) => ok) || undefined);
+      await until('a write after the refusal', 30, hasNewWrite, stage.signal);
     },
   },
 ];

@@ -1,6 +1,5 @@
 import assert from 'node:assert/strict';
 import { labSpec } from '../../lab.ts';
-
 import { watchKubeadm, type KubeadmWatch } from '../kubeadm-watch.ts';
 import { type Kubectl, kubectlOutside } from '../kubectl.ts';
 import type { Spec } from '../operator.ts';
@@ -8,7 +7,7 @@ import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import { startWriter, type Writer } from '../writer.ts';
-import { type ClusterState, readClusterState, installEtcdClient, sentinel, written } from './cluster-state.ts';
+import { type ClusterState, readClusterState, installEtcdClient, sentinel, written, writtenNames } from './cluster-state.ts';
 
 /** An existing cluster in use. */
 export interface ClusterInUse {
@@ -45,7 +44,7 @@ export async function putSentinel({ lab }: Stage, { nodes, topology }: Cluster, 
 export async function startUsing(stage: Stage, cluster: Cluster): Promise<ClusterInUse> {
   const { lab, step, signal } = stage;
   const kubectl = await kubectlOutside(stage, cluster.operator, cluster.version);
-  return await step('a sentinel object, and a client that writes all the time', async () => {
+  return await step('create a sentinel object, and start a client that writes continuously', async () => {
     const baseline = await putSentinel(stage, cluster, kubectl);
     await kubectl(['create', 'namespace', written]);
     const writer = startWriter(lab, cluster.operator.adminConf, written);
@@ -61,4 +60,17 @@ export async function startUsing(stage: Stage, cluster: Cluster): Promise<Cluste
     const spec = labSpec(cluster.nodes, { etcd: cluster.topology, kubernetes: cluster.version });
     return { stage, cluster, masters: [...baseline.keys()], spec, kubectl, writer, kubeadm, baseline, close };
   });
+}
+
+/** Acknowledged writes that are missing in the etcd of one of these masters, one line for each such master. */
+export async function lostWrites({ stage, writer }: ClusterInUse, masters: readonly string[]): Promise<string[]> {
+  const acknowledged = writer.writes.filter(({ ok }) => ok).map(({ name }) => name);
+  const lost = await Promise.all(
+    masters.map(async (master) => {
+      const stored = await writtenNames(stage.lab, master);
+      const missing = acknowledged.filter((name) => !stored.has(name));
+      return missing.length === 0 ? [] : [`${master}: lost ${missing.length} of ${acknowledged.length} acknowledged writes`];
+    }),
+  );
+  return lost.flat();
 }

@@ -28,17 +28,17 @@ export const everyProcess = ['etcd', 'kube-apiserver'];
 export type ClusterState = ReadonlyMap<string, MasterState>;
 
 /** A separate client certificate for etcd, so that the state can be read even after a case has damaged certificates or /etc. */
-const pair = '/var/tmp/lab-etcd-client';
+const clientCertDirectory = '/var/tmp/lab-etcd-client';
 
 /** Installs that certificate. It survives a power cut. */
 export async function installEtcdClient(lab: Lab, masters: readonly LabNode[], topology: Topology): Promise<void> {
   const { cert, key } = clientFiles[topology];
-  const copy = `install -d -m 700 ${pair} && install -m 600 ${cert} ${pair}/client.crt && install -m 600 ${key} ${pair}/client.key`;
+  const copy = `install -d -m 700 ${clientCertDirectory} && install -m 600 ${cert} ${clientCertDirectory}/client.crt && install -m 600 ${key} ${clientCertDirectory}/client.key`;
   await Promise.all(masters.map(({ name }) => onNode(lab, name, copy)));
 }
 
 // The server's certificate is not verified, because it may have expired.
-const access = `--endpoints=https://127.0.0.1:2379 --insecure-skip-tls-verify --cert=${pair}/client.crt --key=${pair}/client.key`;
+const access = `--endpoints=https://127.0.0.1:2379 --insecure-skip-tls-verify --cert=${clientCertDirectory}/client.crt --key=${clientCertDirectory}/client.key`;
 const etcdctl = `/opt/barque/bin/etcdctl ${access} --command-timeout=10s`;
 // Objects are stored as protobuf; the first uid in one is its own. Only a missing key prints nothing.
 const uidPattern = '[0-9a-f]{8}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{4}-[0-9a-f]{12}';
@@ -51,7 +51,7 @@ export const startsOf = (...names: readonly string[]): string =>
 /** The processes of etcd and the API server on these masters, with their start times. */
 export const startsOn = (lab: Lab, masters: readonly string[]): Promise<string[]> =>
   Promise.all(masters.map((name) => onNode(lab, name, `{ ${startsOf(...everyProcess)}; } | sort`)));
-const question = [
+const stateScript = [
   'set -eo pipefail',
   `members=$(${etcdctl} member list -w json)`,
   `status=$(${etcdctl} endpoint status -w json)`,
@@ -67,13 +67,16 @@ const memberList = z.object({
 });
 const statusList = z.array(z.object({ Status: z.object({ header: z.object({ revision: z.number() }) }) })).length(1);
 
-/** Parses the answer of a master. @throws if it is invalid */
-export function parseMasterState(answer: string): MasterState {
-  const [members = '', status = '', kubeSystem = '', own = '', ...started] = answer.trimEnd().split('\n');
+/**
+ * Parses the output of `stateScript`.
+ * @throws if it is invalid
+ */
+export function parseMasterState(output: string): MasterState {
+  const [members = '', status = '', kubeSystem = '', sentinelUid = '', ...started] = output.trimEnd().split('\n');
   const [first] = statusList.parse(exactJson(status));
   return {
     kubeSystem,
-    sentinel: own,
+    sentinel: sentinelUid,
     members: memberList
       .parse(exactJson(members))
       .members.map(({ ID, name, peerURLs }) => `${ID} ${name} ${peerURLs.join(',')}`)
@@ -88,11 +91,11 @@ const timeoutSeconds = 60;
 
 /** Reads the state on these masters. @throws if one cannot be reached, or its etcd member does not answer or has no quorum */
 export async function readClusterState(lab: Lab, masters: readonly string[]): Promise<ClusterState> {
-  const looks = masters.map(async (name) => {
-    const answer = await until(`etcd answers on ${name}`, timeoutSeconds, () => onNode(lab, name, question));
-    return [name, parseMasterState(answer)] as const;
+  const states = masters.map(async (name) => {
+    const output = await until(`etcd answers on ${name}`, timeoutSeconds, () => onNode(lab, name, stateScript));
+    return [name, parseMasterState(output)] as const;
   });
-  return new Map(await Promise.all(looks));
+  return new Map(await Promise.all(states));
 }
 
 /**
@@ -100,18 +103,21 @@ export async function readClusterState(lab: Lab, masters: readonly string[]): Pr
  * @param restarted the names of processes that may have been restarted, as after a power cut
  */
 export function stateChanges(before: ClusterState, after: ClusterState, restarted: readonly string[] = []): string[] {
-  const lasting = ({ started }: MasterState) => started.filter((one) => !restarted.some((name) => one.startsWith(`${name} `)));
-  return [...before].flatMap(([master, was]) => {
-    const is = after.get(master);
-    if (!is) return [`${master}: was not looked at again`];
+  const stableProcesses = ({ started }: MasterState) =>
+    started.filter((one) => !restarted.some((name) => one.startsWith(`${name} `)));
+  return [...before].flatMap(([master, previous]) => {
+    const current = after.get(master);
+    if (!current) return [`${master}: was not read again`];
     const compare = (what: string, from: readonly string[], to: readonly string[]) =>
       from.join() === to.join() ? [] : [`${master}: ${what} was ${from.join('; ') || 'none'}, is ${to.join('; ') || 'none'}`];
     return [
-      ...compare("kube-system's uid", [was.kubeSystem], [is.kubeSystem]),
-      ...compare("the sentinel's uid", [was.sentinel], [is.sentinel]),
-      ...compare("etcd's members", was.members, is.members),
-      ...(is.revision < was.revision ? [`${master}: etcd's revision fell from ${was.revision} to ${is.revision}`] : []),
-      ...compare('processes', lasting(was), lasting(is)),
+      ...compare("kube-system's uid", [previous.kubeSystem], [current.kubeSystem]),
+      ...compare("the sentinel's uid", [previous.sentinel], [current.sentinel]),
+      ...compare("etcd's members", previous.members, current.members),
+      ...(current.revision < previous.revision
+        ? [`${master}: etcd's revision fell from ${previous.revision} to ${current.revision}`]
+        : []),
+      ...compare('processes', stableProcesses(previous), stableProcesses(current)),
     ];
   });
 }

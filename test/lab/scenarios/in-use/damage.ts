@@ -9,19 +9,19 @@ import type { Stage } from '../stage.ts';
 import { until } from '../until.ts';
 import type { ClusterInUse } from './cluster-in-use.ts';
 
-/** Waits until every node except those in `away` is Ready, according to the endpoint. */
-export async function allReady({ stage, cluster, kubectl }: ClusterInUse, away: readonly string[] = []): Promise<void> {
-  const wanted = cluster.nodes.map(({ name }) => name).filter((name) => !away.includes(name));
-  const look = async () => {
+/** Waits until every node that is not in `except` is Ready, according to the endpoint. */
+export async function allReady({ stage, cluster, kubectl }: ClusterInUse, except: readonly string[] = []): Promise<void> {
+  const wanted = cluster.nodes.map(({ name }) => name).filter((name) => !except.includes(name));
+  const areReady = async () => {
     const ready = new Set((await getObjects(kubectl, 'nodes')).filter(isReady).map((node) => node.metadata.name));
-    const lacking = wanted.filter((name) => !ready.has(name));
-    assert.deepEqual(lacking, [], 'not Ready');
+    const notReady = wanted.filter((name) => !ready.has(name));
+    assert.deepEqual(notReady, [], 'not Ready');
     return true;
   };
-  await until(`${wanted.join(', ')} are Ready`, 180, look, stage.signal);
+  await until(`${wanted.join(', ')} are Ready`, 180, areReady, stage.signal);
 }
 
-/** Changes a host's name permanently, like its administrator would. The service for that would end by itself later. */
+/** Changes a host's name permanently. Stops systemd-hostnamed, which would otherwise exit later by itself. */
 export const renameHost =
   (node: string, name: string) =>
   async ({ stage }: ClusterInUse) => {
@@ -29,7 +29,7 @@ export const renameHost =
   };
 
 const staticPod = '/etc/kubernetes/manifests/kube-apiserver.yaml';
-const serves =
+const listApiServers =
   'for d in /proc/[0-9]*; do read -r comm 2>/dev/null <"$d/comm" && [ "$comm" = kube-apiserver ] && echo "$d"; done; :';
 
 /** How long no API server has answered before the apply, in seconds. */
@@ -41,23 +41,23 @@ export async function breakApiServers({ stage, masters }: ClusterInUse): Promise
   await Promise.all(
     masters.map((master) => onNode(lab, master, `sed -i 's/^    - kube-apiserver$/&\\n    - --unheard-of/' ${staticPod}`)),
   );
-  const ended = async () => {
-    const found = await Promise.all(masters.map((master) => onNode(lab, master, serves)));
+  const haveExited = async () => {
+    const found = await Promise.all(masters.map((master) => onNode(lab, master, listApiServers)));
     return found.join('').trim() === '' || undefined;
   };
-  await until('every API server has ended', 120, ended, signal);
+  await until('every API server has ended', 120, haveExited, signal);
   await sleep(downSeconds * 1000, undefined, { signal });
 }
 
-/** Restores it, and waits until everything works. */
+/** Reverts that edit, and waits until all nodes are Ready. */
 export async function repairApiServers(inUse: ClusterInUse): Promise<void> {
-  const back = `sed -i /--unheard-of/d ${staticPod}`;
-  await Promise.all(inUse.masters.map((master) => onNode(inUse.stage.lab, master, back)));
+  const revertEdit = `sed -i /--unheard-of/d ${staticPod}`;
+  await Promise.all(inUse.masters.map((master) => onNode(inUse.stage.lab, master, revertEdit)));
   await allReady(inUse);
 }
 
 /** Paths of a cluster on a host, below its two file systems in the lab. */
-const traces = [
+const clusterPaths = [
   ...['etc/kubernetes', 'etc/etcd', 'etc/barque', 'etc/cni', 'opt/barque', 'opt/cni'].map((path) => `upper/${path}`),
   ...['barque-*', 'kubelet.service*', '*.wants/barque-*', '*.wants/kubelet.service'].map(
     (name) => `upper/etc/systemd/system/${name}`,
@@ -67,14 +67,14 @@ const traces = [
 
 /** Waits until a node that boots accepts logins of all users: pam_nologin admits only root at first. */
 export const waitForLogins = ({ lab, signal }: Pick<Stage, 'lab' | 'signal'>, node: string): Promise<string> =>
-  until(`${node} takes logins`, 90, () => onNode(lab, node, 'test ! -e /run/nologin'), signal);
+  until(`${node} accepts logins`, 90, () => onNode(lab, node, 'test ! -e /run/nologin'), signal);
 
 /** Simulates a reinstalled machine: nothing of the cluster is left or running, but its SSH keys are the same. */
 export async function reinstall({ lab, signal }: Stage, node: string): Promise<void> {
   await off(lab, node);
-  const gone = await globbed(files.node(lab, node), traces);
-  assert.ok(gone.length >= 10, `hardly a trace of a cluster: ${gone.join(', ')}`);
-  await run('rm', ['-rf', '--one-file-system', ...gone]);
+  const toDelete = await glob(files.node(lab, node), clusterPaths);
+  assert.ok(toDelete.length >= 10, `too few cluster files: ${toDelete.join(', ')}`);
+  await run('rm', ['-rf', '--one-file-system', ...toDelete]);
   await on(lab, node, { wait: false, signal });
   await waitForLogins({ lab, signal }, node);
 }
@@ -95,7 +95,7 @@ export async function restartAll({ stage, cluster }: ClusterInUse): Promise<void
 }
 
 /** The paths below a directory that match the patterns. */
-async function globbed(directory: string, patterns: readonly string[]): Promise<string[]> {
+async function glob(directory: string, patterns: readonly string[]): Promise<string[]> {
   const script = 'cd "$1" && shift && for pattern; do compgen -G "$pattern"; done; :';
   const found = await run('bash', ['-c', script, 'glob', directory, ...patterns]);
   return found.split('\n').flatMap((path) => (path === '' ? [] : [join(directory, path)]));

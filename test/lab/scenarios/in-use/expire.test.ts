@@ -8,7 +8,7 @@ import { withExpiredLeaves } from './expire.ts';
 const now = new Date('2026-05-01T12:00:00Z');
 let authority: Authority;
 let leaf: KeyedCertificate;
-let stranger: KeyedCertificate;
+let foreignLeaf: KeyedCertificate;
 beforeAll(async () => {
   const validity = validFor(3650 * DAY, now);
   const identity = {
@@ -20,27 +20,29 @@ beforeAll(async () => {
   } as const;
   const other = await createAuthority({ commonName: 'other-ca', validity });
   authority = await createAuthority({ commonName: 'kubernetes-ca', validity });
-  [leaf, stranger] = await Promise.all([issue(authority, identity, now), issue(other, identity, now)]);
+  [leaf, foreignLeaf] = await Promise.all([issue(authority, identity, now), issue(other, identity, now)]);
 });
-const first = (text: string) => new X509Certificate(text);
+const parseFirst = (text: string) => new X509Certificate(text);
 
 describe('making leaf certificates expire', () => {
   it('keeps subject, names, key and issuer', () => {
-    const [was, is] = [first(leaf.certificate), first(withExpiredLeaves(leaf.certificate, [authority], now))];
-    expect(Date.parse(is.validTo)).toBe(now.getTime() - 3_600_000);
-    expect([is.subject, is.subjectAltName, is.keyUsage]).toEqual([...[was.subject, was.subjectAltName, was.keyUsage]]);
-    expect(is.publicKey.equals(was.publicKey)).toBe(true);
-    expect(is.verify(first(authority.certificate).publicKey)).toBe(true);
+    const [original, expired] = [parseFirst(leaf.certificate), parseFirst(withExpiredLeaves(leaf.certificate, [authority], now))];
+    expect(Date.parse(expired.validTo)).toBe(now.getTime() - 3_600_000);
+    expect([expired.subject, expired.subjectAltName, expired.keyUsage]).toEqual([
+      ...[original.subject, original.subjectAltName, original.keyUsage],
+    ]);
+    expect(expired.publicKey.equals(original.publicKey)).toBe(true);
+    expect(expired.verify(parseFirst(authority.certificate).publicKey)).toBe(true);
   });
 
   it('does not change keys and CAs in the same file', () => {
     const file = `${leaf.certificate}${authority.certificate}${leaf.key}`;
     const expired = withExpiredLeaves(file, [authority], now);
     expect(expired.endsWith(`${authority.certificate}${leaf.key}`)).toBe(true);
-    expect(Date.parse(first(expired).validTo)).toBeLessThan(now.getTime());
+    expect(Date.parse(parseFirst(expired).validTo)).toBeLessThan(now.getTime());
   });
 
-  it('also works in kubeconfigs', () => {
+  it('expires client certificates in kubeconfigs', () => {
     const base64 = (text: string) => Buffer.from(text).toString('base64');
     const config = (client: string) => `    certificate-authority-data: ${base64(authority.certificate)}
     client-certificate-data: ${base64(client)}
@@ -51,7 +53,7 @@ describe('making leaf certificates expire', () => {
     );
   });
 
-  it('does not change certificates of a CA without its key', () => {
-    expect(withExpiredLeaves(stranger.certificate, [authority], now)).toBe(stranger.certificate);
+  it('does not change certificates that an unknown CA issued', () => {
+    expect(withExpiredLeaves(foreignLeaf.certificate, [authority], now)).toBe(foreignLeaf.certificate);
   });
 });

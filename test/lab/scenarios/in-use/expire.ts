@@ -19,7 +19,7 @@ const block = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----\n?/g;
 const inKubeconfig = /(client-certificate-data: )(\S+)/g;
 
 /** Certificates that are in several places must stay the same in all of them. */
-const expiredOnes = new Map<string, string>();
+const resignedCache = new Map<string, string>();
 
 /**
  * Signs each leaf certificate in a file again with its own CA, changing only the serial number and the validity: it expired an
@@ -39,9 +39,9 @@ function withValidity(text: string, authorities: readonly SigningAuthority[], va
     const signer = authorities.find((one) => certificate.checkIssued(new X509Certificate(one.certificate)));
     if (certificate.ca || !signer) return pem;
     const key = `${validity.notAfter.getTime()} ${pem.trim()}`;
-    const made = expiredOnes.get(key) ?? signedAgain(certificate, signer, validity);
-    expiredOnes.set(key, made);
-    return made;
+    const resigned = resignedCache.get(key) ?? resign(certificate, signer, validity);
+    resignedCache.set(key, resigned);
+    return resigned;
   };
   return text
     .replaceAll(block, expire)
@@ -52,7 +52,7 @@ function withValidity(text: string, authorities: readonly SigningAuthority[], va
     );
 }
 
-function signedAgain(certificate: X509Certificate, { certificate: issuer, key }: SigningAuthority, validity: Validity): string {
+function resign(certificate: X509Certificate, { certificate: issuer, key }: SigningAuthority, validity: Validity): string {
   const [parts, signer] = [partsOf(certificate), partsOf(new X509Certificate(issuer))];
   assert.ok(parts && signer, 'a certificate that cannot be read');
   return signCertificate(
@@ -67,14 +67,14 @@ function signedAgain(certificate: X509Certificate, { certificate: issuer, key }:
   );
 }
 
-const where = (directories: readonly string[]) =>
+const findFilesCommand = (directories: readonly string[]) =>
   String.raw`find ${directories.join(' ')} -type f \( -name '*.crt' -o -name '*.pem' -o -name '*.conf' \) 2>/dev/null`;
-const read = (directories: readonly string[]) =>
-  `for file in $(${where(directories)}); do echo "$file $(base64 -w0 "$file")"; done`;
+const readFilesCommand = (directories: readonly string[]) =>
+  `for file in $(${findFilesCommand(directories)}); do echo "$file $(base64 -w0 "$file")"; done`;
 const directories = ['/etc/kubernetes', '/etc/etcd'];
 /** The certificate that the kubelet renews itself, but late, and not while it is off. */
-const ofKubelet = '/var/lib/kubelet/pki';
-const write = 'while read -r file data; do echo "$data" | base64 -d >"$file"; done';
+const kubeletPki = '/var/lib/kubelet/pki';
+const writeFilesCommand = 'while read -r file data; do echo "$data" | base64 -d >"$file"; done';
 
 /**
  * Makes every certificate of a cluster expire that does not renew itself, on the masters and in the workspace; and those of the
@@ -86,54 +86,59 @@ export async function expireCertificates(
   workspacePath: string,
   kubelets: readonly string[] = [],
 ): Promise<void> {
-  const { workspace, kept, authorities } = await materialOf(workspacePath);
+  const { workspace, material, authorities } = await loadMaterial(workspacePath);
   const now = new Date();
   const expired = (text: string) => withExpiredLeaves(text, authorities, now);
   const all = (texts: Readonly<Record<string, string>>) =>
     Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, expired(text)]));
-  await onNodes(lab, masters, kubelets, expired);
-  await saveMaterial(workspace, { certificates: all(kept.certificates), secrets: all(kept.secrets) }, kept);
+  await rewriteOnNodes(lab, masters, kubelets, expired);
+  await saveMaterial(workspace, { certificates: all(material.certificates), secrets: all(material.secrets) }, material);
   const adminConf = join(workspace.exports, 'admin.conf');
   await writeFile(adminConf, expired(await readFile(adminConf, 'utf8')));
 }
 
 /** Makes the certificate in one file of a node expire. */
 export async function expireFile(lab: Lab, node: string, path: string, workspace: string): Promise<void> {
-  const { authorities } = await materialOf(workspace);
+  const { authorities } = await loadMaterial(workspace);
   const input = withExpiredLeaves(await onNode(lab, node, `cat ${path}`), authorities, new Date());
   await onNode(lab, node, `cat >${path}`, { input });
 }
 
-/** Gives the certificates on the masters another validity, as if they had been made by a clock that is far behind. */
+/** Changes the validity of the masters' certificates, as if they had been issued long ago. */
 export async function backdateLeaves(lab: Lab, masters: readonly string[], workspace: string, validity: Validity): Promise<void> {
-  const { authorities } = await materialOf(workspace);
-  await onNodes(lab, masters, [], (text) => withValidity(text, authorities, validity));
+  const { authorities } = await loadMaterial(workspace);
+  await rewriteOnNodes(lab, masters, [], (text) => withValidity(text, authorities, validity));
 }
 
-async function materialOf(path: string) {
+async function loadMaterial(path: string) {
   const workspace = await openWorkspace(path);
-  const kept = await savedMaterial(workspace);
-  assert.ok(kept, 'the workspace has no certificates');
+  const material = await savedMaterial(workspace);
+  assert.ok(material, 'the workspace has no certificates');
   const authorities = [pkiNames.etcdAuthority, pkiNames.kubernetesAuthority, pkiNames.frontProxyAuthority].map((names) => ({
-    certificate: kept.certificates[names.certificate] ?? '',
-    key: kept.secrets[names.key] ?? '',
+    certificate: material.certificates[names.certificate] ?? '',
+    key: material.secrets[names.key] ?? '',
   }));
-  return { workspace, kept, authorities };
+  return { workspace, material, authorities };
 }
 
-async function onNodes(lab: Lab, masters: readonly string[], kubelets: readonly string[], change: (text: string) => string) {
+async function rewriteOnNodes(
+  lab: Lab,
+  masters: readonly string[],
+  kubelets: readonly string[],
+  change: (text: string) => string,
+) {
   await Promise.all(
     [...new Set([...masters, ...kubelets])].map(async (node) => {
       const isMaster = masters.includes(node);
-      const found = [...(isMaster ? directories : []), ...(kubelets.includes(node) ? [ofKubelet] : [])];
-      const lines = (await onNode(lab, node, read(found))).trimEnd().split('\n');
+      const found = [...(isMaster ? directories : []), ...(kubelets.includes(node) ? [kubeletPki] : [])];
+      const lines = (await onNode(lab, node, readFilesCommand(found))).trimEnd().split('\n');
       const changed = lines.flatMap((line) => {
         const [file = '', data = ''] = line.split(' ');
         const text = Buffer.from(data, 'base64').toString('utf8');
         return change(text) === text ? [] : [`${file} ${Buffer.from(change(text)).toString('base64')}\n`];
       });
-      assert.ok(changed.length >= (isMaster ? 6 : 1), `${node}: hardly a leaf among ${lines.length} files`);
-      await onNode(lab, node, write, { input: changed.join('') });
+      assert.ok(changed.length >= (isMaster ? 6 : 1), `${node}: too few leaf certificates in ${lines.length} files`);
+      await onNode(lab, node, writeFilesCommand, { input: changed.join('') });
     }),
   );
 }

@@ -13,7 +13,7 @@ import { labSite } from './site.ts';
 const [from, to] = ['1.36.8', '1.37.3'];
 const operations = 25;
 
-/** Together these seeds draw every episode but going back. */
+/** Together, these seeds produce every kind of episode except the rollback (`go back`). */
 export const labLives = [
   { name: 'stacked', etcd: 'stacked', masters: 3, seed: 2 },
   { name: 'single', etcd: 'stacked', masters: 1, seed: 3 },
@@ -23,40 +23,40 @@ export const labLives = [
 export const labStory = (seed: number, masters: number): Episode[] =>
   storyOf(seed, { operations, masters, upgrades: true, disruptionEvery: 4 });
 
-export const lives: readonly Scenario[] = labLives.map(({ name, etcd, masters, seed: usual }) => {
-  const seed = Number(process.env['BARQUE_SEED'] ?? usual);
+export const lives: readonly Scenario[] = labLives.map(({ name, etcd, masters, seed: defaultSeed }) => {
+  const seed = Number(process.env['BARQUE_SEED'] ?? defaultSeed);
   const common = { minutes: masters === 1 ? 60 : 90, isCached: hasKits(from) };
   return {
     name: `life-${name}`,
     shows: `a year in the life of a cluster in use: ${operations} seeded operations with kills, power cuts and faults; ${masters === 1 ? 'one master' : 'three masters'}, ${etcd} etcd, ${from} to ${to}`,
     ...common,
-    run: (stage) => live(stage, { etcd, masters, seed }, labStory(seed, masters)),
+    run: (stage) => runLife(stage, { etcd, masters, seed }, labStory(seed, masters)),
     parts: [
       {
         name: `life-${name}/short`,
         shows: 'each kind of operation once',
         ...common,
         expectedSeconds: masters === 1 ? 1200 : 2300,
-        run: (stage) => live(stage, { etcd, masters, seed }, eachKindOnce(labStory(seed, masters), masters)),
+        run: (stage) => runLife(stage, { etcd, masters, seed }, eachKindOnce(labStory(seed, masters), masters)),
       },
     ],
   };
 });
 
-async function live(
+async function runLife(
   stage: Stage,
   { etcd, masters, seed }: { readonly etcd: 'external' | 'stacked'; readonly masters: number; readonly seed: number },
   story: readonly Episode[],
 ): Promise<void> {
   const { step, say } = stage;
-  const next = await step(`a bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
+  const next = await step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
   const cluster = await prepare(stage, { masters, workers: 3, etcd, version: from, choose: (nodes) => nodes.slice(0, -1) });
   const { operator, nodes } = cluster;
   await operator.writeSpec(labSpec(nodes, { etcd, kubernetes: from }));
-  await step('deployed', () => succeeded(operator.run('apply')));
+  await step('apply', () => succeeded(operator.run('apply')));
   const life = new Life(await labSite(stage, cluster, next, (line) => stage.progress(`        ${line}`)));
-  await step("the site's workloads and edits", () => life.begin());
-  await step(`seed ${seed}`, async () => {
+  await step("deploy the site's workloads and manual edits", () => life.begin());
+  await step(`run the operations of seed ${seed}`, async () => {
     for (const episode of story) {
       if (episode.kind === 'upgrade') await checkDryRun(stage, life);
       await play(life, [episode]);
@@ -71,8 +71,8 @@ async function live(
 
 const checkDryRun = ({ check }: Stage, { site, operator }: Life): Promise<void> =>
   check('a removed feature gate in KUBELET_EXTRA_ARGS is refused, and the crashing pod is named', async () => {
-    const words = await operator.prepareUpgrade(['upgrade', '-b', site.bundles.next]);
-    const dryRun = () => site.barque([...words, '--dry-run']).ended;
+    const args = await operator.prepareUpgrade(['upgrade', '-b', site.bundles.next]);
+    const dryRun = () => site.barque([...args, '--dry-run']).ended;
     await site.writeFile('w2', '/etc/default/kubelet', 'KUBELET_EXTRA_ARGS=--feature-gates=BtreeWatchCache=true\n');
     const { problems } = await dryRun().finally(() => site.writeFile('w2', '/etc/default/kubelet'));
     assert.deepEqual(
@@ -83,7 +83,7 @@ const checkDryRun = ({ check }: Stage, { site, operator }: Life): Promise<void> 
   });
 
 const checkUpgraded = ({ check }: Stage, { site }: Life): Promise<void> =>
-  check("CoreDNS has its new image, and no node keeps Barque's marks of a drain", async () => {
+  check("CoreDNS has its new image, and no node still has Barque's drain markers", async () => {
     const image = await site.kubectl(
       'get',
       '-n',

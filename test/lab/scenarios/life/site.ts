@@ -27,11 +27,11 @@ const ctr = (host: string): string =>
   `${host === spare ? 'ctr' : `${layout.bin}/ctr -a ${layout.containerdSocket}`} -n k8s.io images`;
 
 /** Builds the site's own images into a directory of blobs. */
-async function ownImages({ lab, say, signal }: Stage, directory: string): Promise<ImagePart[]> {
+async function buildSiteImages({ lab, say, signal }: Stage, directory: string): Promise<ImagePart[]> {
   const recipes = ['pause', 'webhook'].map((name) => ({ name, version: '1', main: `${name}.go`, programs: { [name]: '.' } }));
-  const of = (name: string, main: string) => ({ name, layers: [{ files: { main } }], entrypoint: ['/main'] });
+  const buildImage = (name: string, main: string) => ({ name, layers: [{ files: { main } }], entrypoint: ['/main'] });
   await new Blobs(directory).prepare();
-  const images = [of(siteImages.billing, 'pause'), of(siteImages.webhook, 'webhook')];
+  const images = [buildImage(siteImages.billing, 'pause'), buildImage(siteImages.webhook, 'webhook')];
   return imageParts(directory, await programsOf(lab, recipes, say, signal), images, signal);
 }
 
@@ -49,18 +49,18 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
   const { operator } = cluster;
   const kubectl = await kubectlOutside(stage, operator, cluster.version);
   const nodes = await list(lab);
-  const nodeOf = (host: string) => nodes.find(({ name }) => name === host) ?? assert.fail(host);
+  const findNode = (host: string) => nodes.find(({ name }) => name === host) ?? assert.fail(host);
   const shell = (host: string, command: string, input?: string) =>
     onNode(lab, host, command, { signal, ...(input !== undefined && { input }) });
 
   const blobs = await stage.directory();
   const { parts } = bundleManifest.parse(JSON.parse(await readFile(join(next, 'barque.json'), 'utf8')));
-  const own = await ownImages(stage, blobs);
+  const customImages = await buildSiteImages(stage, blobs);
   return {
     masters: nodes.filter(({ role }) => role === 'master').map(({ name }) => name),
     ...{ workers: ['w1', 'w2'], spare, workspace: operator.workspace, bundles: { deployed: operator.bundle, next } },
     ...{ shellImage: image, startSeconds: 9, webhookKeys: await webhookKeys(stage), say },
-    barque: (words, options) => operator.operate(words, options),
+    barque: (barqueArgs, options) => operator.operate(barqueArgs, options),
     health: () => healthOf(stage, operator),
     kubectl: (...args) => kubectl(args),
     put: async (...items) => {
@@ -76,20 +76,20 @@ export async function labSite(stage: Stage, cluster: Cluster, next: string, say:
     },
     images: async (host) => (await shell(host, `${ctr(host)} ls -q`)).split('\n'),
     importImages: async (host, names) => {
-      const isOwn = own.some(({ name }) => names.includes(name));
-      const images = (isOwn ? own : parts).filter(
+      const isCustom = customImages.some(({ name }) => names.includes(name));
+      const images = (isCustom ? customImages : parts).filter(
         (part): part is ImagePart => part.kind === 'image' && names.includes(part.name),
       );
       assert.equal(images.length, names.length, names.join());
       const directory = await stage.directory();
-      await archive(directory, isOwn ? blobs : next, images);
-      const carry = ['sh', '-c', 'exec "$@" <"$0"', join(directory, 'images.tar')];
-      await inLab(lab, [...carry, ...sshArgv(lab, nodeOf(host)), `${ctr(host)} import -`], { signal });
+      await archive(directory, isCustom ? blobs : next, images);
+      const stdinFromFile = ['sh', '-c', 'exec "$@" <"$0"', join(directory, 'images.tar')];
+      await inLab(lab, [...stdinFromFile, ...sshArgv(lab, findNode(host)), `${ctr(host)} import -`], { signal });
     },
     joinByHand: async () => {
       const access = ['-w', operator.workspace, '--secrets', operator.secrets];
       const line = await inLab(lab, [process.execPath, program, 'join-command', ...access], { signal });
-      await joinByHand(stage, cluster, nodeOf(spare), line.trim(), kubectl);
+      await joinByHand(stage, cluster, findNode(spare), line.trim(), kubectl);
     },
     powerOff: (host) => off(lab, host),
     powerOn: (host) => on(lab, host, { signal }),

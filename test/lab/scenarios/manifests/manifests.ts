@@ -47,22 +47,22 @@ const variants: readonly Variant[] = [
 ];
 
 /** No Go module has these manifests, so they are taken from a directory. */
-const downloaded = (url: string): string => join(process.env['BARQUE_LAB_MANIFESTS'] ?? '/nonexistent', basename(url));
+const localManifestPath = (url: string): string => join(process.env['BARQUE_LAB_MANIFESTS'] ?? '/nonexistent', basename(url));
 
-/** An API server judges whether a manifest is valid for its version, and so also whether a component's requirement is right. */
+/** Uses real API servers to validate every manifest, and so also each component's declared minimum version. */
 export const manifests: Scenario = {
   name: 'manifests',
   shows: `every manifest that Barque writes or patches is applied to a real API server: ${condaForge.kubernetes} and ${defaultVersion}`,
   minutes: 45,
   isCached: hasKits(condaForge.kubernetes),
   lacks: async () => {
-    const absent = published.map(({ url }) => url).filter((url) => !existsSync(downloaded(url)));
+    const absent = published.map(({ url }) => url).filter((url) => !existsSync(localManifestPath(url)));
     return absent.length > 0 ? `directory BARQUE_LAB_MANIFESTS with ${absent.join(' and ')}` : await lacksConda();
   },
   run: async (stage) => {
     const files = [
       ...(await addOnManifests(stage)),
-      ...(await Promise.all(published.map(({ url }) => pinnedFile(url, downloaded(url))))),
+      ...(await Promise.all(published.map(({ url }) => pinnedFile(url, localManifestPath(url))))),
     ];
     for (const version of [condaForge.kubernetes, defaultVersion])
       await withApiServer(stage, version, async (kubectl) => {
@@ -76,16 +76,16 @@ export const manifests: Scenario = {
         };
         const refused: string[] = [];
         for (const { settings, requires: { kubernetes: range } = {} } of variants) {
-          const applying = () => apply(manifestsOf(siteWith(settings, version, files)));
+          const applying = () => apply(collectManifests(buildSite(settings, version, files)));
           const fails = range?.outside === 'fails' && version.localeCompare(range.min, 'en', { numeric: true }) < 0;
           if (fails) refused.push(JSON.stringify(settings));
           await stage.check(
-            `${version} ${fails ? 'refuses, as Barque says beforehand,' : 'accepts'} ${JSON.stringify(settings)}`,
+            `${version} ${fails ? 'rejects, as the component declares,' : 'accepts'} ${JSON.stringify(settings)}`,
             () => (fails ? assert.rejects(applying, /is invalid/) : applying()),
           );
         }
         await stage.check(`${version} accepts the pods of the health check, and changed settings`, async () => {
-          const site = siteWith({}, version, files);
+          const site = buildSite({}, version, files);
           await kubectl(['create', '-f', '-'], { input: JSON.stringify(kubeProxy) });
           await apply([
             testPodManifest(['m1', 'w1'], 'busybox:1', 'cluster.local'),
@@ -101,7 +101,7 @@ export const manifests: Scenario = {
   },
 };
 
-/** In place of kubeadm's, which Barque patches. */
+/** A substitute for kubeadm's kube-proxy DaemonSet, which Barque patches. */
 const labels = { 'k8s-app': 'kube-proxy' };
 const kubeProxy = {
   apiVersion: 'apps/v1',
@@ -114,14 +114,14 @@ const kubeProxy = {
 };
 
 /** A site whose bundle has upstream's manifests, with their images. */
-function siteWith(settings: object, version: string, files: readonly FilePart[]): Site {
+function buildSite(settings: object, version: string, files: readonly FilePart[]): Site {
   const spec = clusterSpec.parse({ ...specOf(), kubernetes: { version }, ...settings });
-  const ofAddOns = addOnChoices.flatMap(({ images }) => images.map(({ repository }) => repository));
-  return siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec, files, ofAddOns));
+  const addOnRepositories = addOnChoices.flatMap(({ images }) => images.map(({ repository }) => repository));
+  return siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec, files, addOnRepositories));
 }
 
 /** What a deployment applies, and its static pods. */
-const manifestsOf = (site: Site): string[] =>
+const collectManifests = (site: Site): string[] =>
   planSite(site)
     .steps.flatMap(({ resources }) => resources)
     .flatMap((one) => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { cells, nameOf } from './cells.ts';
 
-test('each choice meets each choice of another kind', () => {
+test('the matrix covers every pair of values of two settings', () => {
   const kinds = ['endpoint', 'firewall', 'network', 'etcd', 'version', 'card'] as const;
   const choices = (kind: (typeof kinds)[number]) => new Set(cells.map((cell) => cell[kind]));
   for (const one of kinds)

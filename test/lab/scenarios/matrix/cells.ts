@@ -2,7 +2,7 @@ import { defaultVersion } from '../../../../shared/catalog/releases.ts';
 import type { Endpoint } from '../endpoints/kinds.ts';
 import type { Firewall } from '../firewall/raise.ts';
 
-/** What a cluster of the matrix is made of. */
+/** The settings of one cluster in the matrix. */
 export interface Cell {
   readonly endpoint: Endpoint;
   readonly firewall: Firewall;
@@ -23,8 +23,8 @@ const twice = (n: number): number => [0, 2, 3, 1][n] ?? 0;
 const at = <T>(list: readonly [T, ...T[]], index: number): T => list[index] ?? list[0];
 
 /**
- * Sixteen clusters in which each choice meets each other one at least once. They are an orthogonal array: with `a` and `b` from 0 to 3, any two of
- * a, b, a + b, a + 2b and a + 3b have each pair of values exactly once.
+ * Sixteen clusters that cover every pair of settings. They are an orthogonal array: with `a` and `b` from 0 to 3, any two of a, b, a
+ * + b, a + 2b and a + 3b have each pair of values exactly once.
  */
 export const cells: readonly Cell[] = Array.from({ length: 16 }, (_, n) => {
   const [a, b] = [n >> 2, n & 3];
@@ -39,5 +39,5 @@ export const cells: readonly Cell[] = Array.from({ length: 16 }, (_, n) => {
   };
 });
 
-export const nameOf = ({ endpoint, firewall, network, etcd, version, card }: Cell): string =>
-  `${endpoint}, ${firewall}, ${network}, ${etcd} etcd, ${version}, card ${card}`;
+export const nameOf = ({ endpoint, firewall, network, etcd, version, card: nic }: Cell): string =>
+  `${endpoint}, ${firewall}, ${network}, ${etcd} etcd, ${version}, card ${nic}`;

@@ -8,7 +8,7 @@ import { proveFromOutside } from '../proofs.ts';
 import type { Scenario, Stage } from '../stage.ts';
 import { type Cell, cells, endpoints, nameOf } from './cells.ts';
 
-/** Each choice of the spec together with each other one, in sixteen clusters: four for each endpoint. */
+/** Pairwise coverage of the spec's settings, in sixteen clusters: four for each endpoint. */
 export const matrix: readonly Scenario[] = endpoints.map((endpoint) => ({
   name: `matrix-${endpoint}`,
   shows: 'four of sixteen clusters in which each endpoint, pod network, firewall, etcd, version and NIC meets each other one',
@@ -21,7 +21,7 @@ export const matrix: readonly Scenario[] = endpoints.map((endpoint) => ({
       minutes: 20,
       expectedSeconds: 145,
       isCached: hasKits(cell.version),
-      run: (stage) => play(stage, cell),
+      run: (stage) => deployCell(stage, cell),
     })),
   run: async (stage) => {
     const pattern = new RegExp(process.env['BARQUE_LAB_CASES'] ?? '');
@@ -29,17 +29,17 @@ export const matrix: readonly Scenario[] = endpoints.map((endpoint) => ({
     if (chosen.length === 0) throw new Error(`no cluster matches BARQUE_LAB_CASES=${pattern.source}`);
     for (const cell of chosen) {
       await down(stage.lab);
-      await stage.check(nameOf(cell), () => play(stage, cell));
+      await stage.check(nameOf(cell), () => deployCell(stage, cell));
     }
   },
 }));
 
-async function play(stage: Stage, cell: Cell): Promise<void> {
-  const { etcd, version, card, firewall, network } = cell;
-  const endpoint = settingsOf(cell.endpoint, card);
-  const cluster = await prepare(stage, { etcd, version, card, endpoint });
+async function deployCell(stage: Stage, cell: Cell): Promise<void> {
+  const { etcd, version, card: nic, firewall, network } = cell;
+  const endpoint = settingsOf(cell.endpoint, nic);
+  const cluster = await prepare(stage, { etcd, version, card: nic, endpoint });
   const { nodes } = cluster;
-  const spec = labSpec(nodes, { etcd, kubernetes: version, card, endpoint });
+  const spec = labSpec(nodes, { etcd, kubernetes: version, card: nic, endpoint });
   await stage.step(`each node enables ${firewall}`, () => Promise.all(nodes.map((node) => raise(stage, node, firewall))));
   await withBalancer(stage, cell.endpoint, cluster, async () => {
     const operator = network === 'manifest' ? await withOwnNetwork(stage, cluster, spec) : cluster.operator;

@@ -11,7 +11,7 @@ import { until } from '../until.ts';
 import { startsOn } from '../in-use/cluster-state.ts';
 import type { Membership } from './membership.ts';
 
-/** Two masters join, and nothing is started again on those that were there. */
+/** Adds two masters, and checks that nothing restarts on the existing ones. */
 export async function grow(membership: Membership): Promise<void> {
   const { stage, masters: before } = membership;
   const { operator } = membership.cluster();
@@ -24,12 +24,15 @@ export async function grow(membership: Membership): Promise<void> {
     start: (options) => operator.start('apply', options),
     resume: () => operator.startInWorkspace('resume'),
   });
-  await stage.check('nothing was started again on the masters that were there', async () => {
+  await stage.check('nothing was restarted on the existing masters', async () => {
     assert.deepEqual(await startsOn(stage.lab, before), started);
   });
 }
 
-/** The two oldest masters leave. @param untouched their hosts before they were in any cluster */
+/**
+ * Removes the two oldest masters.
+ * @param untouched the state of their hosts before they joined any cluster
+ */
 export async function shrink(membership: Membership, untouched?: ReadonlyMap<string, Footprint>): Promise<void> {
   const { stage, masters: before } = membership;
   const { operator } = membership.cluster();
@@ -41,7 +44,7 @@ export async function shrink(membership: Membership, untouched?: ReadonlyMap<str
   });
   await membership.writeSpec(masters);
   if (untouched === undefined) return;
-  await stage.check('their hosts are what they were before', async () => {
+  await stage.check('the removed hosts are back in their initial state', async () => {
     assert.deepEqual(changesBetween(untouched, await wholeMachines(stage, leaving)), []);
   });
 }
@@ -73,12 +76,12 @@ export async function replaceByAnother(membership: Membership, watchSeconds: num
   await membership.writeSpec(masters);
   await replace(membership, 'replaced at another address', lost, masters);
 
-  const { operator, card } = membership.cluster();
+  const { operator, card: nic } = membership.cluster();
   await step(`${lost} comes back, and does not take the VIP`, async () => {
     await on(lab, lost, { signal });
     for (let second = 0; second < watchSeconds; second += 2) {
       await sleep(2000, undefined, { signal });
-      const holders = await holdersOf(stage, hosts, card);
+      const holders = await holdersOf(stage, hosts, nic);
       assert.ok(holders.length === 1 && !holders.includes(lost), `held by ${holders.join(', ') || 'nobody'}`);
     }
   });
@@ -91,7 +94,7 @@ export async function replaceByAnother(membership: Membership, watchSeconds: num
   membership.lost = [];
 }
 
-/** `barque node replace`. After a kill the same command goes on. */
+/** Runs `barque node replace`. After a kill, the same command resumes it. */
 function replace(membership: Membership, title: string, lost: string, masters: readonly string[]): Promise<void> {
   const { operator } = membership.cluster();
   const start = (options?: BarqueOptions) =>

@@ -8,7 +8,7 @@ import { getObjects, type Kubectl } from '../kubectl.ts';
 import { type Cluster, holdersOf } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
 
-const namesOf = (nodes: readonly { readonly name: string }[]): string[] => nodes.map(({ name }) => name).sort();
+const sortedNames = (nodes: readonly { readonly name: string }[]): string[] => nodes.map(({ name }) => name).sort();
 const addressOf = ({ addresses }: LabNode): string => addresses[0] ?? '';
 
 /**
@@ -17,30 +17,30 @@ const addressOf = ({ addresses }: LabNode): string => addresses[0] ?? '';
  */
 export async function checkMembership(stage: Stage, cluster: Cluster, kubectl: Kubectl, lost: readonly LabNode[]): Promise<void> {
   const { lab, check } = stage;
-  const { nodes, topology, operator, card } = cluster;
+  const { nodes, topology, operator, card: nic } = cluster;
   const masters = nodes.filter(({ role }) => role === 'master');
-  const printed = (on: readonly LabNode[], path: string) =>
+  const readFileOn = (on: readonly LabNode[], path: string) =>
     Promise.all(on.map(async (node) => [node, await onNode(lab, node.name, `cat ${path}`)] as const));
-  await check(`etcd's voters and the Node objects are those of the spec: ${namesOf(masters).join(', ')}`, async () => {
+  await check(`etcd's voters and the Node objects are those of the spec: ${sortedNames(masters).join(', ')}`, async () => {
     const { members } = await etcdSays(lab, masters[0]?.name ?? '', topology);
-    assert.deepEqual(namesOf(members), namesOf(masters));
+    assert.deepEqual(sortedNames(members), sortedNames(masters));
     assert.ok(members.every(({ healthy, learner }) => healthy && !learner));
-    assert.deepEqual(namesOf((await getObjects(kubectl, 'nodes')).map(({ metadata }) => metadata)), namesOf(nodes));
+    assert.deepEqual(sortedNames((await getObjects(kubectl, 'nodes')).map(({ metadata }) => metadata)), sortedNames(nodes));
   });
-  await check("so are the hosts files and Keepalived's peers", async () => {
-    for (const [{ name }, hosts] of await printed(nodes, '/etc/hosts')) {
-      assert.deepEqual([...hosts.matchAll(/^10\.\S+ (\w+)/gm)].map(([, host]) => host).sort(), namesOf(nodes), name);
+  await check("/etc/hosts and Keepalived's peers match the spec", async () => {
+    for (const [{ name }, hosts] of await readFileOn(nodes, '/etc/hosts')) {
+      assert.deepEqual([...hosts.matchAll(/^10\.\S+ (\w+)/gm)].map(([, host]) => host).sort(), sortedNames(nodes), name);
     }
-    for (const [master, settings] of await printed(masters, '/etc/barque/keepalived/keepalived.conf')) {
+    for (const [master, settings] of await readFileOn(masters, '/etc/barque/keepalived/keepalived.conf')) {
       const peers = /unicast_peer \{([^}]*)\}/.exec(settings)?.[1]?.trim().split(/\s+/) ?? [];
       assert.deepEqual(peers.sort(), [...masters.filter((one) => one !== master), ...lost].map(addressOf).sort(), master.name);
     }
-    assert.equal((await holdersOf(stage, nodes, card)).length, 1);
+    assert.equal((await holdersOf(stage, nodes, nic)).length, 1);
   });
-  await check("so are the API servers' certificates, on the masters and in the workspace", async () => {
+  await check("the API servers' certificates match the spec, on the masters and in the workspace", async () => {
     const pki = join(operator.workspace, 'pki');
-    const kept = (await readdir(pki)).flatMap((file) => /^pki\.apiserver\.(\w+)\.crt$/.exec(file)?.[1] ?? []);
-    assert.deepEqual(kept.sort(), namesOf(masters));
+    const storedHosts = (await readdir(pki)).flatMap((file) => /^pki\.apiserver\.(\w+)\.crt$/.exec(file)?.[1] ?? []);
+    assert.deepEqual(storedHosts.sort(), sortedNames(masters));
     for (const master of masters) {
       const used = new X509Certificate(await onNode(lab, master.name, 'cat /etc/kubernetes/pki/apiserver.crt'));
       const stored = new X509Certificate(await readFile(join(pki, `pki.apiserver.${master.name}.crt`)));

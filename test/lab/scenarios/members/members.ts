@@ -23,13 +23,13 @@ const descriptions: Readonly<Record<Changes, string>> = {
 const withEtcd = (name: string, etcd: 'external' | 'stacked'): Omit<Scenario, 'shows'> => ({
   name,
   minutes: 100,
-  run: (stage) => play(stage, etcd, ['resize', 'replace'], 3),
+  run: (stage) => changeMembers(stage, etcd, ['resize', 'replace'], 3),
   parts: (['resize', 'replace'] as const).map((changes) => ({
     name: `${name}/${changes}`,
     shows: descriptions[changes],
     minutes: 40,
     expectedSeconds: 660,
-    run: (stage) => play(stage, etcd, [changes], 2),
+    run: (stage) => changeMembers(stage, etcd, [changes], 2),
   })),
 });
 
@@ -46,17 +46,22 @@ export const membersStacked: Scenario = { ...withEtcd('members-stacked', 'stacke
 const withShortGracePeriod = (spec: Spec): Spec =>
   clusterMerged(spec, { controllerManager: { extraArgs: [{ name: 'node-monitor-grace-period', value: '25s' }] } });
 
-async function play(stage: Stage, etcd: 'external' | 'stacked', changes: readonly Changes[], runs: number): Promise<void> {
+async function changeMembers(
+  stage: Stage,
+  etcd: 'external' | 'stacked',
+  changes: readonly Changes[],
+  runs: number,
+): Promise<void> {
   const { lab, step, say } = stage;
   const cluster = await prepare(stage, { etcd, masters: 5, choose: (all) => all.filter(({ name }) => name.endsWith('1')) });
   const { operator, version } = cluster;
   const hosts: readonly LabNode[] = await list(lab);
   const untouched = await wholeMachines(stage, ['m1', 'm2']);
-  const specOf = (nodes: typeof hosts) => withShortGracePeriod(labSpec(nodes, { etcd, kubernetes: version }));
-  await operator.writeSpec(specOf(cluster.nodes));
+  const buildSpec = (nodes: typeof hosts) => withShortGracePeriod(labSpec(nodes, { etcd, kubernetes: version }));
+  await operator.writeSpec(buildSpec(cluster.nodes));
   await step(`apply: one master and a worker, ${etcd} etcd`, () => succeeded(operator.run('apply')));
   const kubectl = await kubectlOutside(stage, operator, version);
-  const membership = new Membership(stage, cluster, hosts, kubectl, specOf);
+  const membership = new Membership(stage, cluster, hosts, kubectl, buildSpec);
 
   await grow(membership);
   for (let run = 1; run <= runs; run++) {

@@ -15,7 +15,7 @@ export interface Change extends Resumable {
   readonly masters: readonly string[];
 }
 
-/** A cluster whose masters change, and what each change has cost its clients. */
+/** A cluster whose masters change, with the downtime of each change. */
 export class Membership {
   /** The oldest first. */
   masters: readonly string[] = ['m1'];
@@ -49,16 +49,16 @@ export class Membership {
     return [...this.#runs].map(([title, runs]) => [title, runs.map(({ awayMs }) => awayMs)]);
   }
 
-  /** Makes a change under a writing client, and looks at the result from outside. In its second run Barque is killed. */
+  /** Makes a change while a client writes, and verifies the result without Barque. The second run of a change is killed and resumed. */
   async change(change: Change): Promise<void> {
     const { stage } = this;
-    const earlier = this.#runs.get(change.title) ?? [];
-    const [first, second] = earlier;
+    const previousRuns = this.#runs.get(change.title) ?? [];
+    const [first, second] = previousRuns;
     const run = () =>
       first !== undefined && second === undefined
         ? killedAndResumed(stage, { ...change, title: `${this.deployed.topology} ${change.title}` }, first)
         : succeeded(change.start({}).ended);
-    this.#runs.set(change.title, [...earlier, await whileWriting(stage, this.deployed, change.title, run)]);
+    this.#runs.set(change.title, [...previousRuns, await whileWriting(stage, this.deployed, change.title, run)]);
     this.masters = change.masters;
     await checkMembership(
       stage,

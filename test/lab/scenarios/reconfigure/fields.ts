@@ -20,21 +20,21 @@ export interface On {
 /** A setting, its change, and what must be running on the nodes afterwards. */
 export interface Field {
   readonly name: string;
-  /** What the hosts need before. */
-  readonly prepare?: (on: On) => Promise<void>;
+  /** Prepares the hosts for the change. */
+  readonly prepare?: (context: On) => Promise<void>;
   readonly change: (spec: Spec) => Spec;
-  readonly runs: (on: On) => Promise<void>;
+  readonly runs: (context: On) => Promise<void>;
 }
 
-const merged = (spec: Spec, kubeadm: NonNullable<NonNullable<Spec['merge']>['kubeadm']>): Spec => ({
+const mergeKubeadm = (spec: Spec, kubeadm: NonNullable<NonNullable<Spec['merge']>['kubeadm']>): Spec => ({
   ...spec,
   merge: { ...spec.merge, kubeadm: { ...spec.merge?.kubeadm, ...kubeadm } },
 });
 export const clusterMerged = (spec: Spec, change: Record<string, { extraArgs: { name: string; value: string }[] }>): Spec =>
-  merged(spec, { cluster: { ...spec.merge?.kubeadm?.cluster, ...change } });
-const worker = (change: Partial<Spec['nodes'][number]>) => (spec: Spec) => ({
+  mergeKubeadm(spec, { cluster: { ...spec.merge?.kubeadm?.cluster, ...change } });
+const changeWorker = (change: Partial<Spec['nodes'][number]>) => (spec: Spec) => ({
   ...spec,
-  nodes: spec.nodes.map((row) => (row.name === 'w1' ? { ...row, ...change } : row)),
+  nodes: spec.nodes.map((node) => (node.name === 'w1' ? { ...node, ...change } : node)),
 });
 
 /** Every process of this name on the masters has this flag. */
@@ -57,7 +57,7 @@ const socket = require('node:tls').connect({ host, port, rejectUnauthorized: fal
 socket.on('error', (error) => { console.error(error); process.exitCode = 1; });
 `;
 /** The server at this port of every master has a certificate with this name. */
-const hasName =
+const servesSan =
   (port: number, name: string) =>
   async ({ stage, masters, cluster }: On): Promise<void> => {
     for (const { addresses } of masters) {
@@ -82,16 +82,16 @@ const next = (left) => {
 next(30);
 `;
 /** How many API servers answer at the VIP: each has a certificate of its own. */
-const serversBehind = async ({ stage: { lab, signal }, cluster }: On): Promise<number> =>
+const countServersBehindVip = async ({ stage: { lab, signal }, cluster }: On): Promise<number> =>
   Number(await inLab(lab, [process.execPath, '-e', readSerials, virtualAddress(cluster.card)], { signal }));
 
-/** What a program on a node answers contains this text. */
+/** Asserts that a command's output contains this text on every node. */
 const onEveryNode =
   (command: string, text: string) =>
   async ({ stage, cluster }: On): Promise<void> => {
     for (const { name } of cluster.nodes) {
-      const answer = await onNode(stage.lab, name, command);
-      assert.ok(answer.includes(text), `${name}: no ${text} in ${answer.slice(0, 2000)}`);
+      const output = await onNode(stage.lab, name, command);
+      assert.ok(output.includes(text), `${name}: no ${text} in ${output.slice(0, 2000)}`);
     }
   };
 
@@ -104,48 +104,51 @@ export const fields: readonly Field[] = [
   {
     name: 'network.nodePorts',
     change: (spec) => ({ ...spec, network: { ...spec.network, nodePorts: '20000-21000' } }),
-    runs: async (on) => {
-      await hasFlag('kube-apiserver', '--service-node-port-range=20000-21000')(on);
-      await on.kubectl(['create', 'service', 'nodeport', 'low', '--tcp=80', '--node-port=20080']);
+    runs: async (context) => {
+      await hasFlag('kube-apiserver', '--service-node-port-range=20000-21000')(context);
+      await context.kubectl(['create', 'service', 'nodeport', 'low', '--tcp=80', '--node-port=20080']);
     },
   },
   {
     name: 'apiServer.extraSans',
     change: (spec) => ({ ...spec, apiServer: { extraSans: ['api.example.org'] } }),
-    runs: hasName(6443, 'api.example.org'),
+    runs: servesSan(6443, 'api.example.org'),
   },
   {
     name: 'etcd.extraSans',
     change: (spec) => ({ ...spec, etcd: { ...spec.etcd, extraSans: ['etcd.example.org'] } }),
-    runs: hasName(2379, 'etcd.example.org'),
+    runs: servesSan(2379, 'etcd.example.org'),
   },
   {
     name: 'endpoint.balancer',
     change: (spec) => ({ ...spec, endpoint: { ...spec.endpoint, balancer: 'haproxy' } }),
-    runs: async (on) => {
-      const { stage, cluster, masters, kubectl } = on;
+    runs: async (context) => {
+      const { stage, cluster, masters, kubectl } = context;
       const address = `${virtualAddress(cluster.card)}:6443`;
       for (const { name } of masters) {
         const listeners = await onNode(stage.lab, name, 'ss --listening --tcp --numeric --processes');
         assert.match(listeners, new RegExp(`${address.replaceAll('.', '\\.')}\\s.*"haproxy"`), `${name}: ${listeners}`);
       }
-      assert.equal(await serversBehind(on), masters.length, 'all API servers answer at the VIP');
+      assert.equal(await countServersBehindVip(context), masters.length, 'all API servers answer at the VIP');
       await kubectl(['get', 'nodes']);
     },
   },
   {
     name: 'endpoint.balancer taken back',
     change: (spec) => ({ ...spec, endpoint: { ...spec.endpoint, balancer: 'none' } }),
-    runs: async (on) => {
-      const { stage, masters } = on;
+    runs: async (context) => {
+      const { stage, masters } = context;
       for (const { name } of masters)
         assert.equal((await onNode(stage.lab, name, 'pgrep -x haproxy || echo none')).trim(), 'none', name);
-      assert.equal(await serversBehind(on), 1, 'only the master with the address answers');
+      assert.equal(await countServersBehindVip(context), 1, 'only the master with the address answers');
     },
   },
   {
     name: 'labels and taints',
-    change: worker({ labels: { 'example.org/rack': 'r7' }, taints: [{ key: 'example.org/only', effect: 'PreferNoSchedule' }] }),
+    change: changeWorker({
+      labels: { 'example.org/rack': 'r7' },
+      taints: [{ key: 'example.org/only', effect: 'PreferNoSchedule' }],
+    }),
     runs: async ({ kubectl }) => {
       const path = 'jsonpath={.metadata.labels.example\\.org/rack} {.spec.taints[*].key}';
       assert.equal(await kubectl(['get', 'node', 'w1', '-o', path]), 'r7 example.org/only');
@@ -153,7 +156,7 @@ export const fields: readonly Field[] = [
   },
   {
     name: 'labels and taints taken back',
-    change: worker({ labels: {}, taints: [] }),
+    change: changeWorker({ labels: {}, taints: [] }),
     runs: async ({ kubectl }) => {
       const path = 'jsonpath={.metadata.labels.example\\.org/rack} {.spec.taints[*].key}';
       assert.equal(await kubectl(['get', 'node', 'w1', '-o', path]), ' ');
@@ -171,14 +174,14 @@ export const fields: readonly Field[] = [
         controllerManager: { extraArgs: [{ name: 'terminated-pod-gc-threshold', value: '500' }] },
         scheduler: { extraArgs: [{ name: 'v', value: '3' }] },
       }),
-    runs: async (on) => {
-      await hasFlag('kube-controller-manager', '--terminated-pod-gc-threshold=500')(on);
-      await hasFlag('kube-scheduler', '--v=3')(on);
+    runs: async (context) => {
+      await hasFlag('kube-controller-manager', '--terminated-pod-gc-threshold=500')(context);
+      await hasFlag('kube-scheduler', '--v=3')(context);
     },
   },
   {
     name: 'merge.kubeadm.kubelet',
-    change: (spec) => merged(spec, { kubelet: { ...spec.merge?.kubeadm?.kubelet, maxPods: 120 } }),
+    change: (spec) => mergeKubeadm(spec, { kubelet: { ...spec.merge?.kubeadm?.kubelet, maxPods: 120 } }),
     runs: async ({ kubectl, cluster }) => {
       for (const { name } of cluster.nodes)
         assert.match(await kubectl(['get', '--raw', `/api/v1/nodes/${name}/proxy/configz`]), /"maxPods":120\b/, name);
@@ -186,7 +189,8 @@ export const fields: readonly Field[] = [
   },
   {
     name: 'merge.kubeadm.kubeProxy',
-    change: (spec) => merged(spec, { kubeProxy: { ...spec.merge?.kubeadm?.kubeProxy, nodePortAddresses: ['10.77.0.0/24'] } }),
+    change: (spec) =>
+      mergeKubeadm(spec, { kubeProxy: { ...spec.merge?.kubeadm?.kubeProxy, nodePortAddresses: ['10.77.0.0/24'] } }),
     runs: onEveryNode('/opt/barque/bin/kubectl --token=none --server http://127.0.0.1:10249 get --raw /configz', '10.77.0.0/24'),
   },
   {
@@ -270,7 +274,7 @@ export const fieldGroups = {
     /^(packages|endpoint\.|labels |merge\.kubeadm\.kube|merge\.containerd|network\.plugin|mutualTrust|time|firewall)/,
 } as const;
 
-/** The other settings that can be changed, and where that is shown. */
+/** The other mutable settings, and where each is tested. */
 export const elsewhere: Readonly<Partial<Record<Followed, string>>> = {
   'runtime.classes': 'the scenario add-ons',
   hardening: 'the scenario hardening',

@@ -36,11 +36,11 @@ const allAtOnce: SharingScenario = {
   minutes: 40,
   expectedSeconds: 560,
   ...onStandardCluster('stacked', 'changed', async (stage, cluster) => {
-    const [on, first] = await withPackageBundle(stage, cluster);
+    const [context, first] = await withPackageBundle(stage, cluster);
     // host-gw has no port
     const together = chosen.filter(({ name, prepare }) => prepare === undefined && !/taken back$|plugin\.port$/.test(name));
-    await interrupted(on, await changed(on, first, 'stacked etcd, all at once', together));
-    await proveFromOutside(stage, on.cluster);
+    await checkKilledApply(context, await applyChanges(context, first, 'stacked etcd, all at once', together));
+    await proveFromOutside(stage, context.cluster);
   }),
 };
 
@@ -58,21 +58,21 @@ export const reconfigure: Scenario = {
   },
 };
 
-async function changeEach(stage: Stage, cluster: Cluster, some: readonly Field[], hasBadSettings: boolean): Promise<void> {
-  const [on, deployed] = await withPackageBundle(stage, cluster);
+async function changeEach(stage: Stage, cluster: Cluster, selected: readonly Field[], hasBadSettings: boolean): Promise<void> {
+  const [context, deployed] = await withPackageBundle(stage, cluster);
   let spec = deployed;
-  for (const field of some) spec = await changed(on, spec, field.name, [field]);
+  for (const field of selected) spec = await applyChanges(context, spec, field.name, [field]);
   if (hasBadSettings) {
     await stage.step('a changed data path is refused, and the advice is to rejoin the nodes', async () => {
-      const { operator } = on.cluster;
+      const { operator } = context.cluster;
       await operator.writeSpec({ ...spec, storage: { etcd: '/data/etcd' } });
       const ended = await operator.run('apply');
       assert.equal(ended.status, 2, lastWords(ended));
       assert.ok(ended.problems.every(({ code, params }) => code === 'spec.cannot-change' && params['way'] === 'rejoin'));
     });
-    await wrongFlag(on, spec);
+    await checkInvalidFlag(context, spec);
   }
-  await proveFromOutside(stage, on.cluster);
+  await proveFromOutside(stage, context.cluster);
 }
 
 /** The cluster with a bundle that has a package, and its spec. */
@@ -86,25 +86,26 @@ async function withPackageBundle(stage: Stage, deployed: Cluster): Promise<[On, 
 }
 
 /** Changes settings by one apply, and returns the new spec. */
-async function changed(on: On, before: Spec, title: string, changes: readonly Field[]): Promise<Spec> {
-  const { stage, cluster } = on;
-  const spec = changes.reduce((held, { change }) => change(held), before);
-  for (const { name, prepare } of changes) if (prepare) await stage.step(`${name}: the hosts are prepared`, () => prepare(on));
+async function applyChanges(context: On, before: Spec, title: string, changes: readonly Field[]): Promise<Spec> {
+  const { stage, cluster } = context;
+  const spec = changes.reduce((current, { change }) => change(current), before);
+  for (const { name, prepare } of changes)
+    if (prepare) await stage.step(`${name}: the hosts are prepared`, () => prepare(context));
   await cluster.operator.writeSpec(spec);
   await whileWriting(stage, cluster, title, () => succeeded(cluster.operator.run('apply')));
-  for (const { name, runs } of changes)
-    await stage.check(`${name}: it has taken effect`, async () => {
-      await until(name, 60, () => runs(on).then(() => true), stage.signal);
+  for (const { name, runs: verify } of changes)
+    await stage.check(`${name}: the change has taken effect`, async () => {
+      await until(name, 60, () => verify(context).then(() => true), stage.signal);
     });
   await applyAgain(stage, cluster.operator);
   return spec;
 }
 
 /** An apply is killed while the second master is changed, and resumed. */
-async function interrupted(on: On, spec: Spec): Promise<void> {
-  const { operator } = on.cluster;
+async function checkKilledApply(context: On, spec: Spec): Promise<void> {
+  const { operator } = context.cluster;
   await operator.writeSpec({ ...spec, network: { ...spec.network, nodePorts: '22000-23000' } });
-  await whileWriting(on.stage, on.cluster, 'killed in the turn of the second master, and resumed', async () => {
+  await whileWriting(context.stage, context.cluster, 'killed in the turn of the second master, and resumed', async () => {
     const barque = operator.start('apply', {
       onEvent: (event) => {
         if (event.type === 'resource-changed' && event.step === 'change-control-plane/m2') barque.kill();
@@ -113,21 +114,21 @@ async function interrupted(on: On, spec: Spec): Promise<void> {
     const killed = await barque.ended;
     assert.equal(killed.status, null, 'it was to be killed');
     const ended = await succeeded(operator.startInWorkspace('resume').ended);
-    await hasFlag('kube-apiserver', '--service-node-port-range=22000-23000')(on);
+    await hasFlag('kube-apiserver', '--service-node-port-range=22000-23000')(context);
     return { seconds: killed.seconds + ended.seconds, events: [...killed.events, ...ended.events] };
   });
 }
 
-/** A setting that no API server runs with stops at the first master; the cluster goes on, and the former setting puts it right. */
-async function wrongFlag({ stage, cluster: { operator } }: On, spec: Spec): Promise<void> {
-  await stage.step('a flag that no API server has stops at the first master', async () => {
+/** An invalid API server flag stops the rollout at the first master. The cluster stays up, and applying the previous spec repairs it. */
+async function checkInvalidFlag({ stage, cluster: { operator } }: On, spec: Spec): Promise<void> {
+  await stage.step('an unknown API server flag stops the rollout at the first master', async () => {
     await operator.writeSpec(clusterMerged(spec, { apiServer: { extraArgs: [{ name: 'no-such-flag', value: '1' }] } }));
     const ended = await operator.run('apply');
     assert.equal(ended.status, 1, lastWords(ended));
-    const turns = changedSteps(ended).filter((id) => id.startsWith('change-control-plane/'));
-    assert.deepEqual(turns, []);
+    const changedMasters = changedSteps(ended).filter((id) => id.startsWith('change-control-plane/'));
+    assert.deepEqual(changedMasters, []);
   });
-  await stage.step('an apply of the former spec repairs it', async () => {
+  await stage.step('applying the previous spec repairs the first master', async () => {
     await operator.writeSpec(spec);
     await succeeded(operator.run('apply'));
   });

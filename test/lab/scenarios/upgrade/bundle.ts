@@ -18,7 +18,7 @@ import { imagesFor } from '../../bundle/contents.ts';
 import { Readable } from 'node:stream';
 import { layerTar } from '../../rootfs.ts';
 
-const manifestIn = async (directory: string): Promise<BundleManifest> =>
+const readManifest = async (directory: string): Promise<BundleManifest> =>
   bundleManifest.parse(JSON.parse(await readFile(join(directory, 'barque.json'), 'utf8')));
 
 /**
@@ -31,7 +31,7 @@ export async function upgradeBundle(stage: Stage, from: string, to: string, chan
   const directory = await stage.directory();
   const target = await bundle(lab, to, say, signal);
   await run('cp', ['-r', join(target, 'oci-layout'), join(target, 'index.json'), join(target, 'blobs'), directory], { signal });
-  let parts: BundlePart[] = (await manifestIn(target)).parts;
+  let parts: BundlePart[] = (await readManifest(target)).parts;
   const layers = new Map([['netbase', await layerTar(lab, 'netbase', signal)] as const]);
   for (const newest of between.kubernetes) {
     const version = condaForgePath.find((one) => minorOf(one) === minorOf(newest)) ?? newest;

@@ -7,7 +7,7 @@ import type { Cluster } from '../proofs.ts';
 import type { Stage } from '../stage.ts';
 import { layout } from '../../../../shared/model/layout.ts';
 
-/** What an upgraded node must have as a new one has it. */
+/** Commands whose output must be the same on an upgraded node and a new one. */
 const compared = {
   manifests: 'cat /etc/kubernetes/manifests/kube-*.yaml 2>/dev/null || :',
   etcd: "cat /etc/kubernetes/manifests/etcd.yaml /etc/etcd/*.env 2>/dev/null | grep -vi 'initial.cluster' || :",
@@ -19,9 +19,9 @@ const compared = {
   programs: 'sha256sum /opt/barque/bin/* /opt/cni/bin/*',
 };
 
-async function configurationOf({ lab }: Stage, { nodes }: Cluster, kubectl: Kubectl): Promise<Map<string, Footprint>> {
+async function readConfiguration({ lab }: Stage, { nodes }: Cluster, kubectl: Kubectl): Promise<Map<string, Footprint>> {
   const lines = (text: string): string[] => text.trim().split('\n');
-  const ofNode = async (name: string): Promise<[string, Footprint]> => [
+  const readNode = async (name: string): Promise<[string, Footprint]> => [
     name,
     new Map(
       await Promise.all(
@@ -40,19 +40,19 @@ async function configurationOf({ lab }: Stage, { nodes }: Cluster, kubectl: Kube
   // an upgrade changes only its image
   const dns = await kubectl(['get', 'deployment/coredns', '-n', 'kube-system', '-o', 'jsonpath={..image}']);
   return new Map([
-    ...(await Promise.all(nodes.map(({ name }) => ofNode(name)))),
+    ...(await Promise.all(nodes.map(({ name }) => readNode(name)))),
     ['cluster', new Map([['pods', [...lines(templates), dns]]])],
   ]);
 }
 
 /** Replaces the lab with a new cluster of the same version, and compares the two. */
 export async function equalsNew(stage: Stage, cluster: Cluster, options: DeployOptions): Promise<void> {
-  const read = async (one: Cluster) => configurationOf(stage, one, await kubectlOutside(stage, one.operator, one.version));
-  const ofUpgraded = await read(cluster);
+  const read = async (one: Cluster) => readConfiguration(stage, one, await kubectlOutside(stage, one.operator, one.version));
+  const upgradedConfig = await read(cluster);
   await down(stage.lab);
-  const ofNew = await read(await deploy(stage, { ...options, version: cluster.version }));
+  const newConfig = await read(await deploy(stage, { ...options, version: cluster.version }));
   await stage.check('the upgraded cluster equals a new one', () => {
-    assert.deepEqual(changesBetween(ofNew, ofUpgraded), []);
+    assert.deepEqual(changesBetween(newConfig, upgradedConfig), []);
     return Promise.resolve();
   });
 }

@@ -7,7 +7,10 @@ import type { Stage } from '../stage.ts';
 import { applied, budget, image, server } from './workload.ts';
 import { until } from '../until.ts';
 
-/** Plants obstacles, asks for the forecast, and removes them. @param path the bundle of the whole path to `newest` */
+/**
+ * Creates obstacles to an upgrade, checks that dry runs report them, and removes them.
+ * @param path the bundle for the whole upgrade path to `newest`
+ */
 export async function obstaclesAreNamed(
   stage: Stage,
   { operator, nodes }: Cluster,
@@ -47,15 +50,15 @@ export async function obstaclesAreNamed(
   await onNode(lab, 'm1', `cp -p ${manifest} /tmp/saved.yaml && echo '# edited' >>${manifest}`);
   const names = nodes.map(({ name }) => name);
   const before = await footprints(stage, names, runtimePaths);
-  const forecast = async (one: string, ...flags: string[]) => {
+  const dryRun = async (one: string, ...flags: string[]) => {
     const { problems, warnings } = await operator.operate(['upgrade', '-b', one, '--dry-run', ...flags]).ended;
     return [...problems, ...warnings.map(({ problem }) => problem)].map(({ code }) => code);
   };
-  const named = new Set<string>([
-    ...(await forecast(await bundle(lab, newest, say, signal))),
-    ...(await forecast(await bundle(lab, '1.30.3', say, signal))),
-    ...(await forecast(path, '--service', 'default/shpo')),
-    ...(await forecast(path, '--lose-pods', '--discard-edits')),
+  const reportedCodes = new Set<string>([
+    ...(await dryRun(await bundle(lab, newest, say, signal))),
+    ...(await dryRun(await bundle(lab, '1.30.3', say, signal))),
+    ...(await dryRun(path, '--service', 'default/shpo')),
+    ...(await dryRun(path, '--lose-pods', '--discard-edits')),
   ]);
   const changes = changesBetween(before, await footprints(stage, names, runtimePaths));
   await onNode(
@@ -63,11 +66,11 @@ export async function obstaclesAreNamed(
     'w1',
     'systemd-run --quiet --on-active=15 --timer-property=AccuracySec=1 systemctl start ssh; systemctl stop ssh',
   );
-  for (const code of await forecast(path)) named.add(code);
+  for (const code of await dryRun(path)) reportedCodes.add(code);
   await until('w1 answers again', 120, () => onNode(lab, 'w1', 'echo yes').catch(() => undefined), signal);
   await onNode(lab, 'm1', `cp -p /tmp/saved.yaml ${manifest}`);
   await kubectl(['delete', 'pod/bare', 'deployment/lonely', 'pdb/lonely', 'pv/local']);
-  const planted = [
+  const expectedCodes = [
     'upgrade.bundle-lacks',
     'upgrade.downgrade',
     'monitor.no-service',
@@ -79,5 +82,5 @@ export async function obstaclesAreNamed(
     'leave.scratch',
     'leave.local-volumes',
   ];
-  assert.deepEqual([planted.filter((code) => !named.has(code)), changes], [[], []], [...named].join());
+  assert.deepEqual([expectedCodes.filter((code) => !reportedCodes.has(code)), changes], [[], []], [...reportedCodes].join());
 }

@@ -31,7 +31,10 @@ export interface Upgradable extends Cluster {
   readonly options: DeployOptions;
 }
 
-/** Deploys with the lab's settings for the target, as the forecast advises on cgroup v1. @param release by default this checkout */
+/**
+ * Deploys version `from` with the lab's settings for `to`, as the dry run advises on cgroup v1.
+ * @param release the commit of Barque that deploys; by default this checkout
+ */
 export async function upgradable(
   stage: Stage,
   from: string,
@@ -39,12 +42,12 @@ export async function upgradable(
   options: DeployOptions,
   release?: string,
 ): Promise<Upgradable> {
-  const path = await stage.step(`a bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
-  const by = release === undefined ? {} : { program: await builtAt(stage, release) };
+  const path = await stage.step(`build an upgrade bundle from ${from} to ${to}`, () => upgradeBundle(stage, from, to));
+  const runOptions = release === undefined ? {} : { program: await builtAt(stage, release) };
   const cluster = await prepare(stage, { ...options, version: from });
   const { operator, nodes } = cluster;
   await operator.writeSpec({ ...labSpec(nodes, { ...options, kubernetes: to }), kubernetes: { version: from } });
-  await stage.step(`deployed by ${release ?? 'this checkout'}`, () => succeeded(operator.run('apply', by)));
+  await stage.step(`deployed by ${release ?? 'this checkout'}`, () => succeeded(operator.run('apply', runOptions)));
   await deployService(await kubectlOutside(stage, operator, from));
   return { ...cluster, to, path, options };
 }
@@ -69,7 +72,7 @@ async function underLoad(stage: Stage, cluster: Cluster, title: string, run: () 
 }
 
 /** Tests an upgraded cluster as a new one is tested, and returns it with its new version and bundle. */
-async function upgraded(stage: Stage, { to, path, options, ...cluster }: Upgradable): Promise<Cluster> {
+async function verifyUpgraded(stage: Stage, { to, path, options, ...cluster }: Upgradable): Promise<Cluster> {
   const operator = cluster.operator.with({ bundle: path });
   await operator.writeSpec(labSpec(cluster.nodes, { ...options, kubernetes: to }));
   await stage.check('no node is left cordoned', async () => {
@@ -81,25 +84,25 @@ async function upgraded(stage: Stage, { to, path, options, ...cluster }: Upgrada
   return { ...cluster, version: to, operator };
 }
 
-async function upgradedUnderLoad(stage: Stage, cluster: Upgradable): Promise<Cluster> {
+async function upgradeUnderLoad(stage: Stage, cluster: Upgradable): Promise<Cluster> {
   await underLoad(stage, cluster, 'barque upgrade', () =>
     succeeded(cluster.operator.operate(['upgrade', '-b', cluster.path, ...monitored]).ended),
   );
-  return upgraded(stage, cluster);
+  return verifyUpgraded(stage, cluster);
 }
 
 /** Runs barque, and kills it at the `nth` change in a step with one of these titles. */
-async function killedAt(start: (onEvent: (event: RunEvent) => void) => Barque, title: string, nth: number): Promise<Ended> {
-  let seen = 0;
+async function killAtChange(start: (onEvent: (event: RunEvent) => void) => Barque, title: string, nth: number): Promise<Ended> {
+  let changes = 0;
   const barque = start((event) => {
-    if (event.type === 'resource-changing' && event.step.startsWith(`${title}/`) && ++seen === nth) barque.kill();
+    if (event.type === 'resource-changing' && event.step.startsWith(`${title}/`) && ++changes === nth) barque.kill();
   });
   const ended = await barque.ended;
   assert.equal(ended.status, null, `not killed in ${title}: ${lastWords(ended)}`);
   return ended;
 }
 
-const joined = (runs: readonly Ended[]): Pick<Ended, 'seconds' | 'events'> => ({
+const combineRuns = (runs: readonly Ended[]): Pick<Ended, 'seconds' | 'events'> => ({
   seconds: runs.reduce((sum, { seconds }) => sum + seconds, 0),
   events: runs.flatMap(({ events }) => events),
 });
@@ -114,7 +117,7 @@ export const upgrade: Scenario = {
     const cluster = await upgradable(stage, v134, v137, { workers: 2 }, releases.second);
     const { operator, path } = cluster;
     const kubectl = await kubectlOutside(stage, operator, v134);
-    await stage.check('ten planted obstacles are named by the dry run, which changes nothing', () =>
+    await stage.check('the dry run reports ten obstacles, and changes nothing', () =>
       obstaclesAreNamed(stage, cluster, kubectl, path, v137),
     );
     const seed = Number(process.env['BARQUE_SEED'] ?? 1);
@@ -127,18 +130,18 @@ export const upgrade: Scenario = {
     ] as const;
     // all members share one disk here, so unpacking on any node delays every fdatasync (README.md, Known difficulties)
     await whileWriting(stage, cluster, 'the images are staged', () =>
-      killedAt((onEvent) => operator.operate(['upgrade', '-b', path, ...monitored], { onEvent }), 'take-snapshot', 1),
+      killAtChange((onEvent) => operator.operate(['upgrade', '-b', path, ...monitored], { onEvent }), 'take-snapshot', 1),
     );
-    const interrupted = async () => {
+    const killAndResumeRepeatedly = async () => {
       const runs: Ended[] = [];
-      for (const [title, most] of kills) {
-        const [nth = 1] = fc.sample(fc.noBias(fc.integer({ min: 1, max: most })), { seed: seed + runs.length, numRuns: 1 });
-        runs.push(await killedAt((onEvent) => operator.operate(['resume'], { onEvent }), title, nth));
+      for (const [title, maxChange] of kills) {
+        const [nth = 1] = fc.sample(fc.noBias(fc.integer({ min: 1, max: maxChange })), { seed: seed + runs.length, numRuns: 1 });
+        runs.push(await killAtChange((onEvent) => operator.operate(['resume'], { onEvent }), title, nth));
       }
-      return joined([...runs, await succeeded(operator.operate(['resume']).ended)]);
+      return combineRuns([...runs, await succeeded(operator.operate(['resume']).ended)]);
     };
-    await underLoad(stage, cluster, 'barque upgrade, killed five times', interrupted);
-    await upgraded(stage, cluster);
+    await underLoad(stage, cluster, 'barque upgrade, killed five times', killAndResumeRepeatedly);
+    await verifyUpgraded(stage, cluster);
   },
 };
 
@@ -158,7 +161,7 @@ export const upgradeFirstRelease: Scenario = {
       await kubectl(['-n', 'kube-system', 'rollout', 'status', 'deployment/coredns', '--timeout=120s']);
       await kubectl(['uncordon', ...others]);
     });
-    const { operator, nodes } = await upgradedUnderLoad(stage, cluster);
+    const { operator, nodes } = await upgradeUnderLoad(stage, cluster);
     await stage.check('a new runc reaches every node, and the service keeps its containers', async () => {
       const kubectl = await kubectlOutside(stage, operator, v135);
       const containers = () => kubectl(['get', 'pods', '-n', 'default', '-o', 'jsonpath={..containerID}']);
@@ -178,7 +181,7 @@ export const upgradeOldEtcd: Scenario = {
   lacks: lacksConda,
   run: async (stage) => {
     const options = { workers: 2, etcd: 'stacked' } as const;
-    await equalsNew(stage, await upgradedUnderLoad(stage, await upgradable(stage, v131, v134, options)), options);
+    await equalsNew(stage, await upgradeUnderLoad(stage, await upgradable(stage, v131, v134, options)), options);
   },
 };
 
@@ -189,7 +192,7 @@ export const upgradeStacked: Scenario = {
   minutes: 60,
   run: async (stage) => {
     const { lab, step } = stage;
-    const broken = await step('a bundle with a broken API server', () => upgradeBundle(stage, v136, v137, 'broken'));
+    const broken = await step('build a bundle with a broken API server', () => upgradeBundle(stage, v136, v137, 'broken'));
     const cluster = await upgradable(stage, v136, v137, { workers: 2, etcd: 'stacked' });
     const { operator, path } = cluster;
     await underLoad(stage, cluster, 'an API server that cannot start is rolled back', async () => {
@@ -200,7 +203,7 @@ export const upgradeStacked: Scenario = {
     });
     await applyAgain(stage, operator);
     await step('a master loses power while it is upgraded', async () => {
-      const { events } = await killedAt(
+      const { events } = await killAtChange(
         (onEvent) => operator.operate(['upgrade', '-b', path, ...monitored], { onEvent }),
         'upgrade-control-plane',
         3,
@@ -218,21 +221,21 @@ export const upgradeStacked: Scenario = {
       // an upgrade that is started again makes another backup
       assert.deepEqual([...new Set(versions)], [`${v136} 3.6`, `${v137} 3.6`, `${v137} 3.7`]);
     });
-    const now = await upgraded(stage, cluster);
-    await rebootedAll(stage, now, (run) => whileWriting(stage, now, 'barque reboot', run));
+    const now = await verifyUpgraded(stage, cluster);
+    await rebootAll(stage, now, (run) => whileWriting(stage, now, 'barque reboot', run));
   },
 };
 
-async function rebootedAll(
+async function rebootAll(
   stage: Stage,
   { nodes, operator }: Cluster,
-  around: (run: () => Promise<Ended>) => Promise<Ended>,
+  wrap: (run: () => Promise<Ended>) => Promise<Ended>,
   ...flags: string[]
 ) {
   const onAll = (command: string) => Promise.all(nodes.map(({ name }) => onNode(stage.lab, name, command)));
-  const boots = () => onAll('cat /proc/sys/kernel/random/boot_id');
-  const before = await boots();
-  const { events } = await around(() =>
+  const readBootIds = () => onAll('cat /proc/sys/kernel/random/boot_id');
+  const before = await readBootIds();
+  const { events } = await wrap(() =>
     succeeded(operator.operate(['reboot', '--run', 'echo patched >>/root/patched', ...flags]).ended),
   );
   const end = events.at(-1);
@@ -240,7 +243,7 @@ async function rebootedAll(
     stage.say(`        by Barque: ${line}`);
   await stage.check('every node ran the command once, and has booted', async () => {
     assert.deepEqual(
-      (await boots()).filter((id) => before.includes(id)),
+      (await readBootIds()).filter((id) => before.includes(id)),
       [],
     );
     assert.deepEqual(new Set(await onAll('cat /root/patched')), new Set(['patched\n']));
@@ -253,7 +256,7 @@ export const rebootVm: Scenario = {
   minutes: 60,
   run: async (stage) => {
     const cluster = await deploy(stage, { masters: 1, workers: 2, vms: ['w2'], as: 'root' });
-    await rebootedAll(stage, cluster, (run) => stage.step('barque reboot', run));
+    await rebootAll(stage, cluster, (run) => stage.step('barque reboot', run));
   },
 };
 
@@ -270,7 +273,7 @@ export const upgradeEqualsNew: Scenario = {
     // with one worker the budget would block its drain
     await kubectl(['delete', 'pdb/shop']);
     await stage.step('barque upgrade', () => succeeded(operator.operate(['upgrade', '-b', path]).ended));
-    const now = await upgraded(stage, cluster);
+    const now = await verifyUpgraded(stage, cluster);
     const isCordoned = async () => (await kubectl(['get', 'node', 'w1'])).includes('SchedulingDisabled');
     await stage.check('a drained node stays cordoned across its reboot, until it is uncordoned', async () => {
       await succeeded(operator.operate(['node', 'drain', 'w1']).ended);

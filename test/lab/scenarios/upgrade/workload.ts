@@ -14,7 +14,7 @@ const nodePort = 30080;
 export const applied = (kubectl: Kubectl, ...items: object[]): Promise<string> =>
   kubectl(['apply', '-f', '-'], { input: JSON.stringify({ apiVersion: 'v1', kind: 'List', items }) });
 
-/** A web server that goes on serving until the nodes have taken it out of their rules, as a well-made service does. */
+/** A web server that keeps serving during termination, until kube-proxy has removed its endpoint. */
 export const server = (name: string, replicas: number, more: object = {}): object => ({
   ...{ apiVersion: 'apps/v1', kind: 'Deployment', metadata: { name } },
   spec: {
@@ -45,7 +45,7 @@ export const budget = (name: string, minAvailable: number): object => ({
   spec: { minAvailable, selector: { matchLabels: { app: name } } },
 });
 
-/** Two replicas, of which one must stay. */
+/** Deploys a NodePort service with two replicas and a PodDisruptionBudget of one. */
 export async function deployService(kubectl: Kubectl): Promise<void> {
   const service = { selector: { app: 'shop' }, type: 'NodePort', ports: [{ port: 8080, nodePort }] };
   await applied(kubectl, server('shop', 2), budget('shop', 1), {
@@ -77,9 +77,9 @@ process.on('exit', () => console.log(JSON.stringify({ sent, failed })));`;
 export async function whileCalling<T>({ lab, say, check }: Stage, address: string, work: () => Promise<T>): Promise<T> {
   const [file, ...args] = argvInLab(lab, [process.execPath, '-e', client, `http://${address}:${nodePort}/`]);
   const child = spawn(file, args, { stdio: ['pipe', 'pipe', 'inherit'] });
-  const printed = text(child.stdout);
+  const output = text(child.stdout);
   const result = await work().finally(() => child.stdin.end());
-  const { sent, failed } = z.object({ sent: z.number(), failed: z.array(z.string()) }).parse(JSON.parse(await printed));
+  const { sent, failed } = z.object({ sent: z.number(), failed: z.array(z.string()) }).parse(JSON.parse(await output));
   say(`        the service: ${failed.length} of ${sent} requests failed`);
   await check('no request to the service failed', () => {
     assert.deepEqual([sent > 0, failed.slice(0, 10)], [true, []]);

@@ -6,7 +6,7 @@ const read = (name: string) => readFileSync(new URL(`../../../../${name}`, impor
 const { online, onSite, verify } = readmeCommands(read('README.md'));
 const commands = [...online, ...onSite, ...verify].map((line) => line.replace(/\s+#.*/, ''));
 
-test("the README's main job builds, applies and verifies, with the default version", () => {
+test("the README's deployment guide builds, applies and verifies with the default version", () => {
   expect(commands.map((line) => line.split(' ')[1])).toEqual(expect.arrayContaining(['bundle', 'apply', 'verify']));
   expect(commands.join('\n')).not.toContain('--kubernetes');
 });

@@ -1,4 +1,4 @@
-/** The commands of the README's main job: those for the machine with internet, those for the site, and the final check. */
+/** The commands of the README's deployment guide: for the machine with internet, for the site, and the final check. */
 export interface ReadmeCommands {
   readonly online: readonly string[];
   readonly onSite: readonly string[];

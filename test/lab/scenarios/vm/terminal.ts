@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { stripVTControlCharacters } from 'node:util';
 
-/** What a person types when the last line on the screen matches. Several answers are typed in turn, and the last one from then on. */
+/** The answers to type when the last line on the screen matches. Several answers are used in order, and the last one repeats. */
 export type Answers = readonly (readonly [question: RegExp, ...typed: [string, ...string[]]])[];
 
 export interface Terminal {
@@ -26,19 +26,19 @@ export async function typed(line: string, { through = [], cwd, env, answers, onT
     stdio: ['pipe', 'pipe', 'inherit'],
     signal,
   });
-  const times = new Map<RegExp, number>();
+  const promptCounts = new Map<RegExp, number>();
   let [screen, unanswered] = ['', ''];
-  child.stdout.setEncoding('utf8').on('data', (more: string) => {
-    onText(more);
-    screen += more;
-    unanswered += more;
+  child.stdout.setEncoding('utf8').on('data', (chunk: string) => {
+    onText(chunk);
+    screen += chunk;
+    unanswered += chunk;
     const last = stripVTControlCharacters(unanswered.slice(unanswered.lastIndexOf('\n') + 1));
     const [question, ...texts] = answers.find(([one]) => one.test(last)) ?? [];
     if (!question) return;
-    const asked = times.get(question) ?? 0;
-    times.set(question, asked + 1);
+    const promptCount = promptCounts.get(question) ?? 0;
+    promptCounts.set(question, promptCount + 1);
     unanswered = '';
-    child.stdin.write(`${texts[asked] ?? texts.at(-1) ?? ''}\r`);
+    child.stdin.write(`${texts[promptCount] ?? texts.at(-1) ?? ''}\r`);
   });
   await once(child, 'close');
   const text = stripVTControlCharacters(screen).replaceAll('\r', '');

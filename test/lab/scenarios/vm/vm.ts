@@ -14,10 +14,10 @@ import { readmeCommands } from './readme-commands.ts';
 import { type Answers, type Terminal, typed } from './terminal.ts';
 
 const repository = join(import.meta.dirname, '../../../..');
-/** Where the terminal's output stays. */
+/** The file for the terminal's output. */
 const transcript = join(repository, 'coverage/lab-readme.txt');
 
-/** A user who names the host, the login and the VIP, and otherwise takes what is offered. */
+/** The user enters the host, the login and the VIP, and accepts all other defaults. */
 const answers: Answers = [
   [/^> $/, '10.77.0.11 m1 master,worker', ''],
   [/^SSH user.*: $/, 'ops'],
@@ -28,7 +28,7 @@ const answers: Answers = [
   [/^(Name of the cluster|Kubernetes version|Log in with|File for the spec).*\]: $/, ''],
 ];
 
-/** The main job as a user runs it, on a real kernel, with no setting of the lab. */
+/** Runs the README's deployment guide as a user does, on a real kernel and without lab settings. */
 export const readme: Scenario = {
   name: 'readme',
   shows: `the README's commands, word for word on a terminal: ${defaultVersion} on a virtual machine with Debian 13, cgroup v2 and AppArmor; rebooted; verified`,
@@ -38,8 +38,8 @@ export const readme: Scenario = {
     const commands = readmeCommands(await readFile(join(repository, 'README.md'), 'utf8'));
     await mkdir(join(transcript, '..'), { recursive: true });
     await writeFile(transcript, '');
-    const bin = await step('Barque is packed and installed with npm', () => installed(stage));
-    const [office, site] = [await machineOfUser(stage, bin), await machineOfUser(stage, bin)];
+    const bin = await step('Barque is packed and installed with npm', () => installCheckout(stage));
+    const [office, site] = [await createUserTerminal(stage, bin), await createUserTerminal(stage, bin)];
     const type = async (lines: readonly string[], terminal: Terminal): Promise<void> => {
       for (const line of lines) {
         // the machine's clock is slow, and preflight compares it with the operator's
@@ -61,23 +61,26 @@ export const readme: Scenario = {
       const spec = await readFile(join(site.cwd, 'prod.yaml'), 'utf8');
       assert.ok(spec.includes(`version: ${defaultVersion}`) && !spec.includes('merge'), spec);
     });
-    await check('cgroup v2 with the systemd driver, loaded modules, and containers under AppArmor', async () => {
-      const seen = await onNode(
-        lab,
-        'm1',
-        'uname -r; stat -fc %T /sys/fs/cgroup; ls /sys/fs/cgroup; lsmod; cat /proc/$(pidof -s coredns)/attr/current',
-      );
-      for (const wanted of [
-        /^cgroup2fs$/m,
-        /^kubepods\.slice$/m,
-        /^br_netfilter /m,
-        /^vxlan /m,
-        /^cri-containerd\.apparmor\.d \(enforce\)$/m,
-      ])
-        assert.match(seen, wanted);
-      say(`        kernel ${seen.split('\n')[0] ?? ''}`);
-    });
-    await rebooted(
+    await check(
+      'the node uses cgroup v2 with the systemd driver, has the kernel modules, and confines containers with AppArmor',
+      async () => {
+        const output = await onNode(
+          lab,
+          'm1',
+          'uname -r; stat -fc %T /sys/fs/cgroup; ls /sys/fs/cgroup; lsmod; cat /proc/$(pidof -s coredns)/attr/current',
+        );
+        for (const wanted of [
+          /^cgroup2fs$/m,
+          /^kubepods\.slice$/m,
+          /^br_netfilter /m,
+          /^vxlan /m,
+          /^cri-containerd\.apparmor\.d \(enforce\)$/m,
+        ])
+          assert.match(output, wanted);
+        say(`        kernel ${output.split('\n')[0] ?? ''}`);
+      },
+    );
+    await checkReboot(
       stage,
       'm1',
       await kubectlOutside(stage, { adminConf: join(site.cwd, 'prod.barque/exports/admin.conf') }, defaultVersion),
@@ -102,12 +105,12 @@ export const selinux: Scenario = {
         `        deployed in ${(cluster.ended.seconds / 60).toFixed(1)} min; the kubelet runs as ${context.replaceAll('\0', '')}`,
       );
     });
-    await rebooted(stage, 'w1', await kubectlOutside(stage, cluster.operator, cluster.version));
+    await checkReboot(stage, 'w1', await kubectlOutside(stage, cluster.operator, cluster.version));
   },
 };
 
 /** Installs this checkout as the README says, but into a directory of its own. Returns the directory of its commands. */
-async function installed({ directory, signal }: Stage): Promise<string> {
+async function installCheckout({ directory, signal }: Stage): Promise<string> {
   const prefix = await directory();
   const tarball = await run('npm', ['pack', '--silent', '--pack-destination', prefix], { cwd: repository, signal });
   // `npm run` passes on this project's settings, which a user's shell does not have
@@ -117,7 +120,7 @@ async function installed({ directory, signal }: Stage): Promise<string> {
 }
 
 /** An empty home directory, with `barque` on the path. */
-async function machineOfUser({ directory, signal }: Stage, bin: string): Promise<Terminal> {
+async function createUserTerminal({ directory, signal }: Stage, bin: string): Promise<Terminal> {
   const cwd = await directory();
   const folders = { HOME: cwd, XDG_CONFIG_HOME: join(cwd, '.config'), XDG_CACHE_HOME: join(cwd, '.cache') };
   const env = { ...folders, PATH: `${bin}:${process.env['PATH'] ?? ''}`, LANG: 'C.UTF-8', LC_ALL: 'C.UTF-8', TERM: 'xterm' };
@@ -125,7 +128,7 @@ async function machineOfUser({ directory, signal }: Stage, bin: string): Promise
 }
 
 /** Reboots a node, and waits without helping until its pods run again. A pod's status from before the reboot does not count. */
-async function rebooted({ lab, step, say, signal }: Stage, name: string, kubectl: Kubectl): Promise<void> {
+async function checkReboot({ lab, step, say, signal }: Stage, name: string, kubectl: Kubectl): Promise<void> {
   const on = (command: string) => onNode(lab, name, command, { signal });
   const bootId = 'cat /proc/sys/kernel/random/boot_id';
   const containers = async () => {

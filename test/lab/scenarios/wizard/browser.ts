@@ -9,7 +9,7 @@ import { program, trusting } from '../barque.ts';
 import type { Stage } from '../stage.ts';
 
 /** The time limit for a screen that waits for hosts; runs have a longer one. */
-const longestWait = 60_000;
+const screenTimeoutMs = 60_000;
 
 export interface OpenWizard {
   readonly page: Page;
@@ -26,7 +26,10 @@ export interface OpenWizard {
 export async function openWizard({ lab, signal }: Stage, browser: string, directory: string): Promise<OpenWizard> {
   const host = await startHost(lab, directory, signal);
   try {
-    const opened = await chromium.launch({ executablePath: await inNetwork(lab, browser, directory), args: ['--no-sandbox'] });
+    const opened = await chromium.launch({
+      executablePath: await writeBrowserWrapper(lab, browser, directory),
+      args: ['--no-sandbox'],
+    });
     const end = () => void opened.close();
     signal.addEventListener('abort', end, { once: true });
     const context = await opened.newContext({
@@ -35,13 +38,13 @@ export async function openWizard({ lab, signal }: Stage, browser: string, direct
       reducedMotion: 'reduce',
       permissions: ['clipboard-read', 'clipboard-write'],
     });
-    context.setDefaultTimeout(longestWait);
+    context.setDefaultTimeout(screenTimeoutMs);
     const page = await context.newPage();
-    const complaints = complaintsOf(page);
+    const pageErrors = complaintsOf(page);
     await page.goto(host.address);
     return {
       page,
-      complaints,
+      complaints: pageErrors,
       close: async () => {
         signal.removeEventListener('abort', end);
         await opened.close();
@@ -54,11 +57,11 @@ export async function openWizard({ lab, signal }: Stage, browser: string, direct
   }
 }
 
-/** A program that starts another one in the lab's network, because a browser is started by its path alone. */
-async function inNetwork(lab: Lab, browser: string, directory: string): Promise<string> {
+/** Writes a script that starts the browser in the lab's network, because Playwright accepts only an executable's path. */
+async function writeBrowserWrapper(lab: Lab, browser: string, directory: string): Promise<string> {
   const path = join(directory, 'browser-in-lab');
-  const words = argvInLab(lab, [browser]).map((word) => `'${word.replaceAll("'", `'\\''`)}'`);
-  await writeFile(path, `#!/bin/sh\nexec ${words.join(' ')} "$@"\n`, { mode: 0o700 });
+  const quotedArgs = argvInLab(lab, [browser]).map((word) => `'${word.replaceAll("'", `'\\''`)}'`);
+  await writeFile(path, `#!/bin/sh\nexec ${quotedArgs.join(' ')} "$@"\n`, { mode: 0o700 });
   return path;
 }
 

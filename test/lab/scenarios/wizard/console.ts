@@ -8,7 +8,7 @@ const timeout = 3 * 60_000;
 const open = (page: Page, name: string): Promise<void> =>
   page.getByRole('navigation').getByRole('link', { name, exact: true }).click();
 
-/** Waits on the overview, which follows the cluster by itself, until it says all of this. */
+/** Opens the overview, which refreshes itself, and waits until it shows all these texts. */
 export async function overviewSays(page: Page, ...texts: readonly string[]): Promise<void> {
   await open(page, 'Overview');
   for (const text of texts) await page.locator('main').getByText(text, { exact: true }).first().waitFor({ timeout });
@@ -35,7 +35,7 @@ export async function readMaster(page: Page, name: string): Promise<void> {
   }
 }
 
-/** From the overview: names the new host of a lost node, and starts. */
+/** Opens the replacement dialog from the overview, and enters the address of the new host. */
 export async function beginReplacement(page: Page, node: string, address: string): Promise<void> {
   await page.getByRole('button', { name: 'Replace…' }).click();
   await page.getByRole('textbox', { name: 'SSH address' }).fill(address);

@@ -5,7 +5,7 @@ import { password } from '../../lab.ts';
 import type { Spec } from '../operator.ts';
 
 /** The main action of a screen: the last one. */
-const next = (page: Page) => page.locator('.actions').locator('button, a').last();
+const nextButton = (page: Page) => page.locator('.actions').locator('button, a').last();
 
 /** Creates a cluster and selects its bundle. */
 export async function begin(page: Page, name: string, bundle: string): Promise<void> {
@@ -18,7 +18,7 @@ export async function begin(page: Page, name: string, bundle: string): Promise<v
 }
 
 /** Types a secret, and waits until it is in the vault. */
-async function keep(page: Page, label: string, secret: string): Promise<void> {
+async function saveSecret(page: Page, label: string, secret: string): Promise<void> {
   const field = page.getByLabel(label, { exact: true });
   await field.fill(secret);
   await field.press('Enter');
@@ -27,13 +27,13 @@ async function keep(page: Page, label: string, secret: string): Promise<void> {
 
 /** Logs in as ops with a password and sudo; pastes the node table as from a spreadsheet; answers questions about host keys. */
 export async function fillNodes(page: Page, nodes: Spec['nodes']): Promise<void> {
-  await next(page).click();
+  await nextButton(page).click();
   await page.getByRole('textbox', { name: 'User', exact: true }).fill('ops');
   await page.getByRole('combobox', { name: 'Root access' }).click();
   await page.getByRole('option', { name: 'sudo', exact: true }).click();
   await page.getByRole('checkbox', { name: 'sudo uses the login’s password' }).uncheck();
-  await keep(page, 'Password', password);
-  await keep(page, 'Password for root access', password);
+  await saveSecret(page, 'Password', password);
+  await saveSecret(page, 'Password for root access', password);
   const table = nodes.map(({ name, address, roles }) => [name, address, roles.join(', ')].join('\t')).join('\n');
   await page.evaluate(`navigator.clipboard.writeText(${JSON.stringify(table)})`);
   await page.getByRole('grid').focus();
@@ -51,7 +51,7 @@ export async function acceptHosts(page: Page): Promise<void> {
 
 /** Enters the VIP and the site's own settings. */
 export async function fillNetwork(page: Page, { endpoint, merge }: Pick<Spec, 'endpoint' | 'merge'>): Promise<void> {
-  await next(page).click();
+  await nextButton(page).click();
   await page.getByRole('textbox', { name: 'Address', exact: true }).fill(endpoint.address ?? '');
   await page.locator('.advanced summary').click();
   await page.getByRole('textbox', { name: /^Further settings/ }).fill(dump({ merge }));
@@ -59,28 +59,28 @@ export async function fillNetwork(page: Page, { endpoint, merge }: Pick<Spec, 'e
 
 /** Opens the checks: there are no blockers, and nothing has to be accepted. */
 export async function passChecks(page: Page): Promise<void> {
-  await next(page).click();
+  await nextButton(page).click();
   await page.locator('.counts').waitFor();
   const blockers = await page.locator('.chip.bad').count();
   assert.equal(blockers, 0, await page.locator('.screen').innerText());
 }
 
-/** Views all changes for every host; those on which the same is done are one group. */
+/** Opens the plan, and checks its host groups. Hosts with the same changes form one group. */
 export async function readPlan(page: Page, hosts: readonly string[]): Promise<void> {
-  await next(page).click();
+  await nextButton(page).click();
   await page.locator('.planned').first().waitFor();
   assert.deepEqual((await page.locator('section:has(> .planned) h2').allInnerTexts()).sort(), hosts);
 }
 
 /** Types the cluster's name, which is required to start. */
 export async function start(page: Page, name: string): Promise<void> {
-  assert.equal(await next(page).isEnabled(), false, 'it begins without the name');
+  assert.equal(await nextButton(page).isEnabled(), false, 'it begins without the name');
   await page.getByRole('textbox', { name: "Cluster's name" }).fill(name);
-  await next(page).click();
+  await nextButton(page).click();
   await page.locator('.matrix').waitFor();
 }
 
-/** Opens the window again during the run, and checks that it shows the run. */
+/** Reloads the UI during the run, and checks that it still shows the run. */
 export async function comeBack(page: Page): Promise<void> {
   await page.locator('.matrix').waitFor();
   await page.reload();
@@ -90,12 +90,12 @@ export async function comeBack(page: Page): Promise<void> {
 /** Follows the run to its end. @throws with the problems on the screen */
 export async function watch(page: Page, minutes: number): Promise<void> {
   const handOver = page.getByRole('link', { name: 'To the hand-over' });
-  const card = page.getByRole('alert').getByRole('article');
+  const problemCard = page.getByRole('alert').getByRole('article');
   await handOver
-    .or(card)
+    .or(problemCard)
     .first()
     .waitFor({ timeout: minutes * 60_000 });
-  assert.equal(await card.count(), 0, (await card.allInnerTexts()).join('\n\n'));
+  assert.equal(await problemCard.count(), 0, (await problemCard.allInnerTexts()).join('\n\n'));
   await handOver.click();
   await page.getByText('https://').first().waitFor();
 }
@@ -124,11 +124,11 @@ export async function renewAll(page: Page, minutes: number): Promise<void> {
 
 /** Follows a run to its headline. @throws with the problems on the screen */
 export async function endsWith(page: Page, headline: string, minutes: number): Promise<void> {
-  const card = page.getByRole('alert').getByRole('article');
+  const problemCard = page.getByRole('alert').getByRole('article');
   await page
     .getByRole('heading', { name: headline })
-    .or(card)
+    .or(problemCard)
     .first()
     .waitFor({ timeout: minutes * 60_000 });
-  assert.equal(await card.count(), 0, (await card.allInnerTexts()).join('\n\n'));
+  assert.equal(await problemCard.count(), 0, (await problemCard.allInnerTexts()).join('\n\n'));
 }

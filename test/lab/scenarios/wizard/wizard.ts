@@ -32,15 +32,15 @@ const pictures = join('coverage', 'lab-wizard');
 const version = defaultVersion;
 const name = 'prod';
 
-const authority = `${layout.kubernetesPki}/ca.crt`;
+const caPath = `${layout.kubernetesPki}/ca.crt`;
 const certificates = [
-  authority,
+  caPath,
   ...['apiserver', 'apiserver-kubelet-client', 'front-proxy-client'].map((leaf) => `${layout.kubernetesPki}/${leaf}.crt`),
   ...['server', 'peer', 'client'].map((leaf) => `${layout.etcdPki}/${leaf}.crt`),
 ];
 
 /** The serial numbers of the certificates on the masters, by node and path, read from the files. */
-async function certificatesOn({ lab }: Stage, nodes: readonly LabNode[]): Promise<ReadonlyMap<string, string>> {
+async function readSerials({ lab }: Stage, nodes: readonly LabNode[]): Promise<ReadonlyMap<string, string>> {
   const serials = new Map<string, string>();
   for (const { name: node } of nodes.filter(({ role }) => role === 'master'))
     for (const path of certificates)
@@ -65,9 +65,11 @@ export const wizard: Scenario = {
     const spec = labSpec(nodes, { kubernetes: version });
     const operator = await step(`bundle of ${version}`, () => newOperator(stage, version, spec));
     await mkdir(pictures, { recursive: true });
-    const { page, complaints, close } = await step('the web host and a browser', () =>
-      openWizard(stage, browser, operator.directory),
-    );
+    const {
+      page,
+      complaints: pageErrors,
+      close,
+    } = await step('start the web server and a browser', () => openWizard(stage, browser, operator.directory));
     const screen = async <T>(title: string, picture: string, work: () => Promise<T>): Promise<T> =>
       step(title, async () => {
         try {
@@ -77,54 +79,54 @@ export const wizard: Scenario = {
         }
       });
     try {
-      await screen('a cluster, and its bundle verified', '1-bundle', () => begin(page, name, operator.bundle));
-      await screen('the table of nodes, pasted; passwords in the vault', '2-nodes', () => fillNodes(page, spec.nodes));
-      await screen('fingerprints accepted, hosts known', '3-hosts', () => acceptHosts(page));
-      await screen('the VIP, the site’s settings', '4-network', () => fillNetwork(page, spec));
-      await screen('preflight: no blocker', '5-checks', () => passChecks(page));
-      await screen('what will be done, host by host', '6-confirm', () => readPlan(page, ['m1', 'm2 … m3', 'w1']));
-      await screen('started after typing its name', '7-begun', () => start(page, name));
+      await screen('create a cluster and verify its bundle', '1-bundle', () => begin(page, name, operator.bundle));
+      await screen('paste the node table and save the passwords in the vault', '2-nodes', () => fillNodes(page, spec.nodes));
+      await screen('accept the host keys', '3-hosts', () => acceptHosts(page));
+      await screen('enter the VIP and the advanced settings', '4-network', () => fillNetwork(page, spec));
+      await screen('preflight finds no blocker', '5-checks', () => passChecks(page));
+      await screen('the plan lists the changes by host', '6-confirm', () => readPlan(page, ['m1', 'm2 … m3', 'w1']));
+      await screen("the deployment starts after the cluster's name is typed", '7-begun', () => start(page, name));
       await screen('the UI is reloaded, and shows the run again', '8-back', () => comeBack(page));
-      await screen('watched to the end', '9-hand-over', () => watch(page, 10));
-      await screen('exported as one zip, without private keys', '10-exported', async () => {
+      await screen('the deployment finishes', '9-hand-over', () => watch(page, 10));
+      await screen('the export is one zip without private keys', '10-exported', async () => {
         const { files } = new PizZip(await readFile(await exportAll(page)));
         assert.ok(files['cluster.yaml'] && files['report.zh.md'], `it has ${Object.keys(files).join(', ')}`);
         for (const [path, file] of Object.entries(files)) assert.ok(!file.asText().includes('PRIVATE KEY'), path);
         const report = files['report.en.md']?.asText() ?? '';
         for (const node of nodes) assert.ok(report.includes(node.name), `the report does not name ${node.name}`);
       });
-      const before = await certificatesOn(stage, nodes);
-      await screen('the certificates on the nodes, no problems', '11-certificates', () => lookAtCertificates(page));
-      await screen('every certificate renewed, watched to the end', '12-renewed', () => renewAll(page, 5));
-      await step('every leaf on the masters is another one, below the same authority', async () => {
-        const after = await certificatesOn(stage, nodes);
-        for (const [place, serial] of before)
+      const before = await readSerials(stage, nodes);
+      await screen('the certificate check finds no problem', '11-certificates', () => lookAtCertificates(page));
+      await screen('the renewal of all certificates finishes', '12-renewed', () => renewAll(page, 5));
+      await step('every leaf certificate on the masters is new, and the CA is unchanged', async () => {
+        const after = await readSerials(stage, nodes);
+        for (const [location, serial] of before)
           assert.equal(
-            after.get(place) === serial,
-            place.endsWith(authority),
-            `${place}: ${serial}, then ${after.get(place) ?? '-'}`,
+            after.get(location) === serial,
+            location.endsWith(caPath),
+            `${location}: ${serial}, then ${after.get(location) ?? '-'}`,
           );
         say(`        ${before.size} certificates`);
       });
-      const isWell = () => overviewSays(page, 'healthy', '4 of 4', 'The cluster survives the loss of 1 master.');
-      await screen('the overview: healthy', '13-overview', isWell);
-      await screen('the nodes, with their usage', '14-nodes', () => readNodes(page, nodes.length, version));
-      await screen('a master’s conditions, pods, events and logs', '15-node', () => readMaster(page, 'm1'));
-      await screen('m1 loses power: degraded, and no further master may fail', '16-lost', async () => {
+      const waitForHealthyOverview = () => overviewSays(page, 'healthy', '4 of 4', 'The cluster survives the loss of 1 master.');
+      await screen('the overview shows a healthy cluster', '13-overview', waitForHealthyOverview);
+      await screen('the node list shows memory and disk usage', '14-nodes', () => readNodes(page, nodes.length, version));
+      await screen('a master’s page shows its conditions, pods, events and logs', '15-node', () => readMaster(page, 'm1'));
+      await screen('m1 loses power: the overview shows that no further master may fail', '16-lost', async () => {
         await off(lab, 'm1');
         await overviewSays(page, 'degraded', 'No further master may fail: the cluster could stop working.', '3 of 4');
       });
       const spare = hosts.find((host) => host.name === 'm4')?.addresses[0] ?? '';
-      await screen('the new host named', '17-replace', () => beginReplacement(page, 'm1', spare));
-      await screen('m1 replaced, watched to the end', '18-replaced', () => replace(page, 'm1'));
+      await screen('enter the address of the replacement host', '17-replace', () => beginReplacement(page, 'm1', spare));
+      await screen('the replacement of m1 finishes', '18-replaced', () => replace(page, 'm1'));
       await screen('the history names every run', '19-history', async () =>
         assert.deepEqual(await history(page), [
           ...['Replacement, step 2 of 2: m1', 'Replacement, step 1 of 2: m1'],
           ...['Renewal', 'Deployment'],
         ]),
       );
-      await screen('the overview: healthy again', '20-overview', isWell);
-      assert.deepEqual(complaints, [], 'the page complained');
+      await screen('the overview shows a healthy cluster again', '20-overview', waitForHealthyOverview);
+      assert.deepEqual(pageErrors, [], 'the page logged errors');
     } finally {
       await close();
     }
