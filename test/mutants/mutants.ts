@@ -296,8 +296,8 @@ const safetyChecks: readonly Mutant[] = [
   {
     name: 'abort-treated-as-unreachable-host',
     file: 'electron/engine/hosts/fleet.ts',
-    text: "if (wanted === 'all' || !(error instanceof ProblemError)) throw error;",
-    instead: "if (wanted === 'all') throw error;\n      if (!(error instanceof ProblemError)) return [];",
+    text: "if (mode === 'all' || !(error instanceof ProblemError)) throw error;",
+    instead: "if (mode === 'all') throw error;\n      if (!(error instanceof ProblemError)) return [];",
     killers: ['electron/engine/hosts/fleet.test.ts'],
   },
   {

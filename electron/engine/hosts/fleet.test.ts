@@ -7,16 +7,16 @@ import { type Fleet, openFleet, type ConnectOptions } from './fleet.ts';
 import { byPassword, fakeServer, type FakeServer, type FakeServerOptions, workspace } from '../ssh/ssh-server.fixture.ts';
 import type { Transport } from '../ssh/transport.ts';
 
-const never = new AbortController().signal;
+const noAbort = new AbortController().signal;
 const cleanup: (() => Promise<unknown>)[] = [];
 afterEach(async () => {
   for (const end of cleanup.splice(0).reverse()) await end();
 });
 
-/** An SSH server that counts its open connections; `quiet` resolves when there is none. */
+/** An SSH server that counts its open connections; `allClosed` resolves when there is none. */
 async function server(options: FakeServerOptions = {}) {
   let open = 0;
-  const told: (() => void)[] = [];
+  const waiters: (() => void)[] = [];
   const login = options.login ?? byPassword('lab');
   const counted = new Set<unknown>();
   const host = await fakeServer({
@@ -27,15 +27,15 @@ async function server(options: FakeServerOptions = {}) {
         open += 1;
         connection.on('close', () => {
           open -= 1;
-          if (open === 0) for (const tell of told.splice(0)) tell();
+          if (open === 0) for (const notify of waiters.splice(0)) notify();
         });
       }
       login(context, connection);
     },
   });
   cleanup.push(host.close);
-  const quiet = () => new Promise<void>((resolve) => (open === 0 ? resolve() : told.push(resolve)));
-  return { ...host, open: () => open, quiet };
+  const allClosed = () => new Promise<void>((resolve) => (open === 0 ? resolve() : waiters.push(resolve)));
+  return { ...host, open: () => open, allClosed };
 }
 /** A port without a listener. */
 async function deadPort(): Promise<number> {
@@ -46,8 +46,8 @@ async function deadPort(): Promise<number> {
   await once(listener, 'close');
   return typeof address === 'object' && address !== null ? address.port : 0;
 }
-/** Masters m1, m2 and so on with these ports; one without a port is in this process. */
-const specOf = (...ports: (number | undefined)[]): ClusterSpec =>
+/** Masters m1, m2 and so on with these ports; one without a port is simulated in this process. */
+const buildSpec = (...ports: (number | undefined)[]): ClusterSpec =>
   clusterSpec.parse({
     apiVersion: 'barque/v1',
     kind: 'Cluster',
@@ -61,8 +61,8 @@ const specOf = (...ports: (number | undefined)[]): ClusterSpec =>
     }),
   });
 
-/** Options for reaching the hosts, and which hosts in this process were closed. */
-async function reaching(inProcess: readonly string[] = []): Promise<{ reach: ConnectOptions; closed: string[] }> {
+/** Connection options, and the in-process hosts that were closed. */
+async function buildOptions(inProcess: readonly string[] = []): Promise<{ reach: ConnectOptions; closed: string[] }> {
   const { deps, dispose } = await workspace();
   cleanup.push(dispose);
   const closed: string[] = [];
@@ -72,50 +72,50 @@ async function reaching(inProcess: readonly string[] = []): Promise<{ reach: Con
     lost: new Promise(() => undefined),
     close: () => Promise.resolve(void closed.push(host)),
   });
-  const here = (host: string) => (inProcess.includes(host) ? transport(host) : undefined);
-  return { reach: { ...deps, local: undefined, inProcess: here }, closed };
+  const findInProcess = (host: string) => (inProcess.includes(host) ? transport(host) : undefined);
+  return { reach: { ...deps, local: undefined, inProcess: findInProcess }, closed };
 }
-const kept = (fleet: Fleet): Fleet => {
+const closeAfterTest = (fleet: Fleet): Fleet => {
   cleanup.push(fleet.close);
   return fleet;
 };
-const problemsOf = (attempt: Promise<unknown>): Promise<unknown> =>
+const catchProblems = (attempt: Promise<unknown>): Promise<unknown> =>
   attempt.then(
     () => 'none',
     (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code, host = '' }) => `${code} ${host}`) : error),
   );
-const sorted = (told: unknown): unknown => (Array.isArray(told) ? told.map(String).sort() : told);
+const sorted = (problems: unknown): unknown => (Array.isArray(problems) ? problems.map(String).sort() : problems);
 
 describe('connecting to all hosts', () => {
-  it('gives a node for each name in the spec, and closes all of them', async () => {
+  it('opens a connection for each node of the spec, and closes all of them', async () => {
     const [one, two] = [await server(), await server()];
-    const { reach, closed } = await reaching(['m3']);
-    const fleet = await openFleet(specOf(one.port, two.port, undefined), reach, never);
+    const { reach, closed } = await buildOptions(['m3']);
+    const fleet = await openFleet(buildSpec(one.port, two.port, undefined), reach, noAbort);
     expect([...fleet.nodes].map(([name, { host }]) => [name, host]).sort()).toEqual(
       ['m1', 'm2', 'm3'].map((name) => [name, name]),
     );
     expect([fleet.unreachable, one.open(), two.open()]).toEqual([[], 1, 1]);
     await fleet.close();
     expect(closed).toEqual(['m3']);
-    await Promise.all([one.quiet(), two.quiet()]);
+    await Promise.all([one.allClosed(), two.allClosed()]);
   });
 
-  it('reports every host that was not reached, not only the first, and closes the others', async () => {
-    const reached = await server();
-    const { reach, closed } = await reaching(['m4']);
-    const spec = specOf(await deadPort(), reached.port, await deadPort(), undefined);
-    expect(sorted(await problemsOf(openFleet(spec, reach, never)))).toEqual(['ssh.unreachable m1', 'ssh.unreachable m3']);
-    expect(reached.connections()).toBe(1);
+  it('reports every unreachable host, not only the first, and closes the others', async () => {
+    const reachable = await server();
+    const { reach, closed } = await buildOptions(['m4']);
+    const spec = buildSpec(await deadPort(), reachable.port, await deadPort(), undefined);
+    expect(sorted(await catchProblems(openFleet(spec, reach, noAbort)))).toEqual(['ssh.unreachable m1', 'ssh.unreachable m3']);
+    expect(reachable.connections()).toBe(1);
     expect(closed).toEqual(['m4']);
-    await reached.quiet();
+    await reachable.allClosed();
   });
 
-  it('tries a password that one host has refused on no other host, and never twice', async () => {
+  it('does not retry a refused password, on the same host or on others', async () => {
     const servers: FakeServer[] = [];
     for (let i = 0; i < 4; i++) servers.push(await server({ login: byPassword('changed') }));
-    const { reach } = await reaching();
-    const told = await problemsOf(openFleet(specOf(...servers.map(({ port }) => port)), reach, never));
-    expect(sorted(told)).toEqual([
+    const { reach } = await buildOptions();
+    const problems = await catchProblems(openFleet(buildSpec(...servers.map(({ port }) => port)), reach, noAbort));
+    expect(sorted(problems)).toEqual([
       expect.stringMatching(/^ssh\.credential-refused m\d$/),
       expect.stringMatching(/^ssh\.credential-refused m\d$/),
       expect.stringMatching(/^ssh\.credential-refused m\d$/),
@@ -125,51 +125,51 @@ describe('connecting to all hosts', () => {
   });
 });
 
-describe('connecting to all hosts that answer', () => {
-  it('gives those, and the reasons why the others are missing', async () => {
-    const reached = await server();
-    const { reach, closed } = await reaching(['m2']);
-    const spec = specOf(reached.port, undefined, await deadPort());
-    const fleet = kept(await openFleet(spec, reach, never, 'whoever-answers'));
+describe('connecting to all reachable hosts', () => {
+  it('returns the connected hosts, and an error for each unreachable one', async () => {
+    const reachable = await server();
+    const { reach, closed } = await buildOptions(['m2']);
+    const spec = buildSpec(reachable.port, undefined, await deadPort());
+    const fleet = closeAfterTest(await openFleet(spec, reach, noAbort, 'whoever-answers'));
     expect([...fleet.nodes.keys()].sort()).toEqual(['m1', 'm2']);
     expect(fleet.unreachable).toMatchObject([{ code: 'ssh.unreachable', host: 'm3' }]);
-    expect([closed, reached.open()]).toEqual([[], 1]);
+    expect([closed, reachable.open()]).toEqual([[], 1]);
   });
 
-  it('may give none', async () => {
-    const { reach } = await reaching();
-    const fleet = kept(await openFleet(specOf(await deadPort()), reach, never, 'whoever-answers'));
+  it('succeeds even if no host is reachable', async () => {
+    const { reach } = await buildOptions();
+    const fleet = closeAfterTest(await openFleet(buildSpec(await deadPort()), reach, noAbort, 'whoever-answers'));
     expect([fleet.nodes.size, fleet.unreachable]).toMatchObject([0, [{ host: 'm1' }]]);
   });
 });
 
-describe.each(['all', 'whoever-answers'] as const)('cancelling while hosts are being connected (%s)', (wanted) => {
-  it('closes all finished and unfinished connections', async () => {
+describe.each(['all', 'whoever-answers'] as const)('cancelling while hosts are being connected (%s)', (mode) => {
+  it('closes all established and pending connections', async () => {
     const abort = new AbortController();
-    const [made, making] = [await server(), await server({ login: () => undefined })];
-    const silent = await server({ login: () => abort.abort() });
-    const { reach, closed } = await reaching(['m1']);
-    const spec = specOf(undefined, made.port, making.port, silent.port);
-    await expect(openFleet(spec, reach, abort.signal, wanted)).rejects.toMatchObject({ name: 'AbortError' });
+    const [established, pending] = [await server(), await server({ login: () => undefined })];
+    const aborting = await server({ login: () => abort.abort() });
+    const { reach, closed } = await buildOptions(['m1']);
+    const spec = buildSpec(undefined, established.port, pending.port, aborting.port);
+    await expect(openFleet(spec, reach, abort.signal, mode)).rejects.toMatchObject({ name: 'AbortError' });
     expect(closed).toEqual(['m1']);
-    await Promise.all([made.quiet(), making.quiet(), silent.quiet()]);
+    await Promise.all([established.allClosed(), pending.allClosed(), aborting.allClosed()]);
   });
 });
 
 describe('reconnecting a host', () => {
   it('does nothing while its connection works, and otherwise affects only this host', async () => {
     const [one, two] = [await server(), await server()];
-    const { reach } = await reaching();
-    const fleet = kept(await openFleet(specOf(one.port, two.port), reach, never));
-    await fleet.reconnect('m1', never);
+    const { reach } = await buildOptions();
+    const fleet = closeAfterTest(await openFleet(buildSpec(one.port, two.port), reach, noAbort));
+    await fleet.reconnect('m1', noAbort);
     expect([one.connections(), two.connections()]).toEqual([1, 1]);
     one.drop();
     // the loss is noticed a moment later
-    const anew = async () => {
-      await fleet.reconnect('m1', never);
+    const reconnectAndCount = async () => {
+      await fleet.reconnect('m1', noAbort);
       return one.connections();
     };
-    await expect.poll(anew, { interval: 5, timeout: 20_000 }).toBe(2);
+    await expect.poll(reconnectAndCount, { interval: 5, timeout: 20_000 }).toBe(2);
     expect(two.connections()).toBe(1);
   });
 });

@@ -14,22 +14,22 @@ import { connect, type ConnectDeps } from '../ssh/ssh-connect.ts';
 import type { Transport } from '../ssh/transport.ts';
 import { type BootWaitOptions, untilStarted } from './starting-hosts.ts';
 
-/** What is needed from the operator's side to connect to hosts. */
+/** The credentials, prompts and settings for connecting to hosts. */
 export interface ConnectOptions extends Pick<ConnectDeps, 'ask' | 'onFirstContact'> {
   readonly secrets: Secrets;
   readonly hostKeys: HostKeys;
-  /** The node that this program runs on, by its name in the spec; it is reached without SSH. */
+  /** The node that Barque itself runs on, by its name in the spec; it is reached without SSH. */
   readonly local: string | undefined;
-  /** What the operator multiplies the time limits of work on the hosts by. */
+  /** The operator's multiplier for all timeouts on the hosts. */
   readonly timeoutFactor?: number | undefined;
-  /** Hosts that are in this process, by their names in the spec: practice hosts, if there are too many for SSH handshakes. */
+  /** Simulated hosts that are reached in memory, by their names in the spec. Used if there are too many for SSH handshakes. */
   readonly inProcess?: ((host: string) => Transport | undefined) | undefined;
 }
 
 /** Every connected host of a spec with the node helper ready, by its name in the spec. */
 export interface Fleet {
   readonly nodes: ReadonlyMap<string, Node>;
-  /** Why hosts are missing, if only those that answer were requested. */
+  /** The connection errors of unreachable hosts, unless all hosts were required. */
   readonly unreachable: readonly Problem[];
   /** Reconnects a host whose connection broke. @throws {ProblemError} `ssh.*` and `root.*` */
   readonly reconnect: (host: string, signal: AbortSignal) => Promise<void>;
@@ -37,37 +37,37 @@ export interface Fleet {
 }
 
 /**
- * The number of parallel handshakes: each takes some 90 ms of processor time on the operator's machine. If all hosts are behind one sshd, that turns
- * some away as soon as ten have not logged in yet (MaxStartups).
+ * The number of parallel handshakes: each takes some 90 ms of processor time on the operator's machine. If all hosts are behind one sshd, it
+ * drops connections once ten are unauthenticated (MaxStartups).
  */
 export const handshakesFor = ({ access }: Pick<ClusterSpec, 'access'>): number => (access.bastion?.login === undefined ? 32 : 8);
 
 /**
  * Connects to every host of the spec. All are tried; if `all` are required and one fails, the others are closed again.
- * @param wanted with an `BootWaitOptions`, whoever answers, also a while later
- * @throws {ProblemError} `ssh.*` and `root.*`, for every host that was not reached
+ * @param mode `BootWaitOptions` is like `whoever-answers`, but also waits for hosts that are booting
+ * @throws {ProblemError} `ssh.*` and `root.*`, for every unreachable host
  */
 export async function openFleet(
   spec: ClusterSpec,
-  reach: ConnectOptions,
+  options: ConnectOptions,
   signal: AbortSignal,
-  wanted: 'all' | 'whoever-answers' | BootWaitOptions = 'all',
+  mode: 'all' | 'whoever-answers' | BootWaitOptions = 'all',
 ): Promise<Fleet> {
   const nodes = new Map<string, Node>();
-  const { open, reconnect, close } = reaching(spec, reach);
+  const { open, reconnect, close } = reaching(spec, options);
   const attempt = async (rows: readonly NodeSpec[]): Promise<readonly Problem[]> => {
     try {
       await concurrently(rows, handshakesFor(spec), async (node) => void nodes.set(node.name, await open(node, signal)));
       return [];
     } catch (error) {
-      if (wanted === 'all' || !(error instanceof ProblemError)) throw error;
+      if (mode === 'all' || !(error instanceof ProblemError)) throw error;
       return error.problems;
     }
   };
   try {
-    const first = await attempt(spec.nodes);
-    const again = (hosts: readonly string[]) => attempt(spec.nodes.filter(({ name }) => hosts.includes(name)));
-    const unreachable = typeof wanted === 'object' ? await untilStarted(first, again, wanted, signal) : first;
+    const initialProblems = await attempt(spec.nodes);
+    const retry = (hosts: readonly string[]) => attempt(spec.nodes.filter(({ name }) => hosts.includes(name)));
+    const unreachable = typeof mode === 'object' ? await untilStarted(initialProblems, retry, mode, signal) : initialProblems;
     return { nodes, unreachable, reconnect, close };
   } catch (error) {
     await close();
@@ -75,14 +75,14 @@ export async function openFleet(
   }
 }
 
-/** Does work with the hosts of the spec that answer, and disconnects from them. @throws the errors of the work */
+/** Runs work on the reachable hosts of the spec, and then disconnects. @throws the errors of the work */
 export async function withFleet<T>(
   spec: ClusterSpec,
-  reach: ConnectOptions,
+  options: ConnectOptions,
   signal: AbortSignal,
   work: (fleet: Fleet) => Promise<T>,
 ): Promise<T> {
-  const fleet = await openFleet(spec, reach, signal, 'whoever-answers');
+  const fleet = await openFleet(spec, options, signal, 'whoever-answers');
   try {
     return await work(fleet);
   } finally {
@@ -90,22 +90,23 @@ export async function withFleet<T>(
   }
 }
 
-/** Connects to single hosts, sharing bastion connections and the protection against locked accounts. */
-export function reaching(spec: Pick<ClusterSpec, 'access' | 'storage'>, reach: ConnectOptions) {
+/** Connects to single hosts, sharing bastion connections and the protection against account lockout. */
+export function reaching(spec: Pick<ClusterSpec, 'access' | 'storage'>, options: ConnectOptions) {
   const bastions = new Bastions();
-  const deps = { ...reach, gate: new CredentialGate(), bastions };
+  const deps = { ...options, gate: new CredentialGate(), bastions };
   const opened = new Map<string, { readonly node: Node; readonly transport: Transport | Reopening }>();
   return {
     /** @throws {ProblemError} `ssh.*` and `root.*` */
-    open: async (of: NodeSpec, signal: AbortSignal): Promise<Node> => {
-      const { name, address, port, access } = resolveNode(spec, of);
-      const here = name === reach.local ? openLocal(name, access.become, deps) : reach.inProcess?.(name);
-      const transport = here ?? (await reopening((abort) => connect({ name, address, port, access }, deps, abort), signal));
-      const node = openNode(transport, undefined, new Pace(reach.timeoutFactor));
-      const former = opened.get(name);
+    open: async (nodeSpec: NodeSpec, signal: AbortSignal): Promise<Node> => {
+      const { name, address, port, access } = resolveNode(spec, nodeSpec);
+      const localTransport = name === options.local ? openLocal(name, access.become, deps) : options.inProcess?.(name);
+      const transport =
+        localTransport ?? (await reopening((abort) => connect({ name, address, port, access }, deps, abort), signal));
+      const node = openNode(transport, undefined, new Pace(options.timeoutFactor));
+      const previous = opened.get(name);
       opened.set(name, { node, transport });
-      former?.node.close();
-      await former?.transport.close();
+      previous?.node.close();
+      await previous?.transport.close();
       return node;
     },
     /** Reconnects a host whose connection broke. @throws {ProblemError} `ssh.*` and `root.*` */

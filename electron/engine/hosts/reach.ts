@@ -5,11 +5,11 @@ import { openHostKeys } from '../ssh/host-keys.ts';
 import { type Ask, Secrets } from '../secrets/secrets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-/** What the operator's side provides for connecting to hosts. */
+/** The prompts and settings that a front end provides for connecting to hosts. */
 export interface Operator extends Pick<ConnectOptions, 'ask' | 'onFirstContact' | 'local' | 'inProcess' | 'timeoutFactor'> {
   /** Secrets that were given in addition to those in the vault. */
   readonly given: ReadonlyMap<string, string>;
-  /** Asks for a missing secret; absent if nobody can be asked. */
+  /** Prompts for a missing secret; undefined in a non-interactive session. */
   readonly askSecret: Ask | undefined;
 }
 
@@ -23,7 +23,7 @@ export interface Reaching {
   readonly who: string;
 }
 
-/** The present user and machine: `user@machine`. */
+/** The current user and machine: `user@machine`. */
 export const currentUser = (): string => `${userInfo().username}@${hostname()}`;
 
 export async function openReach(workspace: Workspace, operator: Operator, signal: AbortSignal): Promise<Reaching> {
@@ -46,7 +46,7 @@ export async function openReach(workspace: Workspace, operator: Operator, signal
 }
 
 /**
- * Does work with a workspace's vault: meanwhile the vault is not locked, and every secret that is read or written is masked, also
+ * Runs work with a workspace's vault. The vault does not auto-lock meanwhile, and every secret that is read or written is masked, also
  * in the problems that the work throws.
  */
 export async function withVault<T>(

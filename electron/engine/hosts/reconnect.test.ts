@@ -2,9 +2,9 @@ import { describe, expect, it, vi } from 'vitest';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { Reconnecting } from './reconnect.ts';
 
-const never = new AbortController().signal;
-const patient = { within: 60_000, firstPause: 1, longestPause: 20 };
-const impatient = { ...patient, within: 200 };
+const signal = new AbortController().signal;
+const longPolicy = { within: 60_000, firstPause: 1, longestPause: 20 };
+const shortPolicy = { ...longPolicy, within: 200 };
 const lost = (host: string) =>
   new ProblemError(problem('ssh.connection-lost', { address: '10.0.0.1', reason: 'closed' }, { host }));
 const unreachable = new ProblemError(
@@ -13,15 +13,15 @@ const unreachable = new ProblemError(
 const slow = new ProblemError(problem('node.no-answer', { verb: 'run', seconds: 15 }, { host: 'm1' }));
 const refused = new ProblemError(problem('ssh.login-refused', { user: 'ops', method: 'key', secret: '' }, { host: 'm1' }));
 
-/** Hosts m1 and m2. Connecting gives `answers` one after the other, and then always succeeds. */
-function hosts(answers: (Error | undefined)[] = [], limits = patient) {
-  const reached: string[] = [];
-  const reach = (host: string) => {
-    reached.push(host);
-    const failure = answers.shift();
+/** Hosts m1 and m2. Connecting fails with `connectErrors` one after the other, and then always succeeds. */
+function fakeHosts(connectErrors: (Error | undefined)[] = [], limits = longPolicy) {
+  const attempts: string[] = [];
+  const reconnect = (host: string) => {
+    attempts.push(host);
+    const failure = connectErrors.shift();
     return failure ? Promise.reject(failure) : Promise.resolve();
   };
-  return { reached, reconnecting: new Reconnecting(reach, (host) => ['m1', 'm2'].includes(host), limits) };
+  return { reached: attempts, reconnecting: new Reconnecting(reconnect, (host) => ['m1', 'm2'].includes(host), limits) };
 }
 /** Work that fails with these errors one after the other, and then succeeds. */
 const work =
@@ -30,8 +30,8 @@ const work =
     const failure = failures.shift();
     return failure ? Promise.reject(failure) : Promise.resolve('done');
   };
-const nobody = () => undefined;
-const problemsOf = (attempt: Promise<unknown>): Promise<readonly Problem[]> =>
+const ignoreWait = () => undefined;
+const catchProblems = (attempt: Promise<unknown>): Promise<readonly Problem[]> =>
   attempt.then(
     () => [],
     (error: unknown) => {
@@ -40,9 +40,9 @@ const problemsOf = (attempt: Promise<unknown>): Promise<readonly Problem[]> =>
     },
   );
 
-describe('work in which a connection breaks', () => {
-  it('is repeated if the computer slept meanwhile, whatever it failed with: its time limits passed without anybody waiting', async () => {
-    const { reconnecting } = hosts();
+describe('a step that loses its connection to a host', () => {
+  it('is retried after any problem if the operator’s machine was suspended, since its timeouts expired during the suspend', async () => {
+    const { reconnecting } = fakeHosts();
     const failed = new ProblemError(problem('restore.no-master', {}));
     vi.useFakeTimers({ toFake: ['performance'] });
     try {
@@ -52,66 +52,72 @@ describe('work in which a connection breaks', () => {
         vi.advanceTimersByTime(600_000);
         return Promise.reject(failed);
       };
-      expect(await reconnecting.lasting(sleeping, nobody, never)).toBe('done');
-      await expect(reconnecting.lasting(work(failed), nobody, never)).rejects.toBe(failed);
+      expect(await reconnecting.lasting(sleeping, ignoreWait, signal)).toBe('done');
+      await expect(reconnecting.lasting(work(failed), ignoreWait, signal)).rejects.toBe(failed);
     } finally {
       vi.useRealTimers();
     }
   });
 
-  it('is repeated when the host is back, and reports which host it waits for', async () => {
-    const { reached, reconnecting } = hosts([unreachable, unreachable]);
+  it('is retried when the host is back, and reports which host it waits for', async () => {
+    const { reached: attempts, reconnecting } = fakeHosts([unreachable, unreachable]);
     const waiting: string[] = [];
-    expect(await reconnecting.lasting(work(lost('m1'), lost('m2')), (host) => waiting.push(host), never)).toBe('done');
+    expect(await reconnecting.lasting(work(lost('m1'), lost('m2')), (host) => waiting.push(host), signal)).toBe('done');
     expect(waiting).toEqual(['m1', 'm2']);
-    expect(reached).toEqual(['m1', 'm1', 'm1', 'm2']);
+    expect(attempts).toEqual(['m1', 'm1', 'm1', 'm2']);
   });
 
-  it('ends with the loss and the attempts to reconnect, if the host does not come back', async () => {
-    const { reconnecting, reached } = hosts(
+  it('fails with the number of reconnection attempts if the host does not come back', async () => {
+    const { reconnecting, reached: attempts } = fakeHosts(
       Array.from({ length: 1000 }, () => unreachable),
-      impatient,
+      shortPolicy,
     );
-    const [found] = await problemsOf(reconnecting.lasting(work(lost('m1')), nobody, never));
-    expect(found).toMatchObject({ code: 'ssh.connection-lost', host: 'm1', params: { attempts: reached.length } });
-    expect(found?.params).toHaveProperty('seconds');
+    const [reported] = await catchProblems(reconnecting.lasting(work(lost('m1')), ignoreWait, signal));
+    expect(reported).toMatchObject({ code: 'ssh.connection-lost', host: 'm1', params: { attempts: attempts.length } });
+    expect(reported?.params).toHaveProperty('seconds');
   });
 
-  it('ends after a limited time even if the host comes back and is lost again each time', async () => {
-    const { reconnecting } = hosts([], impatient);
-    const again = () => Promise.reject(lost('m1'));
-    expect(await problemsOf(reconnecting.lasting(again, nobody, never))).toMatchObject([{ code: 'ssh.connection-lost' }]);
+  it('fails after a limited time if the connection keeps flapping', async () => {
+    const { reconnecting } = fakeHosts([], shortPolicy);
+    const alwaysLost = () => Promise.reject(lost('m1'));
+    expect(await catchProblems(reconnecting.lasting(alwaysLost, ignoreWait, signal))).toMatchObject([
+      { code: 'ssh.connection-lost' },
+    ]);
   });
 
-  it('ends at once if reconnecting cannot help, or if no connection was lost', async () => {
-    const { reconnecting, reached } = hosts([refused]);
-    expect(await problemsOf(reconnecting.lasting(work(lost('m1')), nobody, never))).toMatchObject([
+  it('fails at once if reconnecting cannot help, or if no connection was lost', async () => {
+    const { reconnecting, reached: attempts } = fakeHosts([refused]);
+    expect(await catchProblems(reconnecting.lasting(work(lost('m1')), ignoreWait, signal))).toMatchObject([
       { code: 'ssh.login-refused' },
     ]);
-    expect(await problemsOf(reconnecting.lasting(work(refused), nobody, never))).toMatchObject([{ code: 'ssh.login-refused' }]);
-    expect(await problemsOf(reconnecting.lasting(work(lost('a stranger')), nobody, never))).toMatchObject([
+    expect(await catchProblems(reconnecting.lasting(work(refused), ignoreWait, signal))).toMatchObject([
+      { code: 'ssh.login-refused' },
+    ]);
+    expect(await catchProblems(reconnecting.lasting(work(lost('a stranger')), ignoreWait, signal))).toMatchObject([
       { host: 'a stranger' },
     ]);
-    expect(reached).toEqual(['m1']);
+    expect(attempts).toEqual(['m1']);
   });
 
   it('distinguishes a host that is slow with one request from one that does not answer at all', async () => {
-    const answers = hosts();
-    expect(await problemsOf(answers.reconnecting.lasting(work(slow), nobody, never))).toMatchObject([{ code: 'node.no-answer' }]);
-    const silent = hosts([lost('m1'), unreachable]);
-    expect(await silent.reconnecting.lasting(work(slow), nobody, never)).toBe('done');
-    expect(silent.reached).toHaveLength(3);
+    const slowHost = fakeHosts();
+    expect(await catchProblems(slowHost.reconnecting.lasting(work(slow), ignoreWait, signal))).toMatchObject([
+      { code: 'node.no-answer' },
+    ]);
+    const unresponsiveHost = fakeHosts([lost('m1'), unreachable]);
+    expect(await unresponsiveHost.reconnecting.lasting(work(slow), ignoreWait, signal)).toBe('done');
+    expect(unresponsiveHost.reached).toHaveLength(3);
   });
 
-  it('makes one attempt for all steps of a host', async () => {
-    const { reconnecting, reached } = hosts();
-    const both = [1, 2].map(() => reconnecting.lasting(work(lost('m1')), nobody, never));
+  it('shares one reconnection attempt with the other steps of the host', async () => {
+    const { reconnecting, reached: attempts } = fakeHosts();
+    const both = [1, 2].map(() => reconnecting.lasting(work(lost('m1')), ignoreWait, signal));
     expect(await Promise.all(both)).toEqual(['done', 'done']);
-    expect(reached).toEqual(['m1']);
+    expect(attempts).toEqual(['m1']);
   });
 
   it('stops waiting when the run is cancelled', async () => {
-    const { reconnecting } = hosts(Array.from({ length: 1000 }, () => unreachable));
+    const { reconnecting } = fakeHosts(Array.from({ length: 1000 }, () => unreachable));
     const cancel = new AbortController();
     const attempt = reconnecting.lasting(work(lost('m1')), () => setImmediate(() => cancel.abort()), cancel.signal);
     await expect(attempt).rejects.toMatchObject({ name: 'AbortError' });

@@ -1,33 +1,33 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
-/** How often the clock is looked at, and the least gap between two looks that counts as sleep, in ms. */
-const everyMs = 5_000;
-const leastGapMs = 30_000;
+/** How often the clock is sampled, and the smallest gap between two samples that counts as a suspend. */
+const sampleIntervalMs = 5_000;
+const minSuspendMs = 30_000;
 
 interface SleepWatch {
-  /** Whether this computer slept since the watch began. */
+  /** Whether the operator's machine was suspended since the watch began. */
   readonly hasHappened: () => boolean;
   readonly stop: () => void;
 }
 
 /**
- * Notices that this computer slept: its programs stood still, but on Windows and macOS Node's clock went on, so that time limits have
- * passed without anybody having waited.
+ * Detects a suspend of the operator's machine. On Windows and macOS Node's clock advances during a suspend, so timeouts expire
+ * although the process did not run.
  */
 function watchForSleep(): SleepWatch {
   let last = performance.now();
   let slept = false;
-  const look = () => {
+  const sample = () => {
     const now = performance.now();
-    slept ||= now - last > leastGapMs;
+    slept ||= now - last > minSuspendMs;
     last = now;
   };
-  const timer = setInterval(look, everyMs);
+  const timer = setInterval(sample, sampleIntervalMs);
   timer.unref();
   return {
     hasHappened: () => {
-      look();
+      sample();
       return slept;
     },
     stop: () => clearInterval(timer),
@@ -47,54 +47,54 @@ export interface ReconnectPolicy {
 export const persistence: ReconnectPolicy = { within: 180_000, firstPause: 500, longestPause: 15_000 };
 
 /** If a connection has worked for this long (in ms), the next loss counts as a new one. */
-const SETTLED = 30_000;
+const STABLE_MS = 30_000;
 
 /** A host whose connection broke. */
 interface Loss {
   readonly since: number;
   pause: number;
   attempts: number;
-  /** When it was connected again; undefined while it is not. */
-  back?: number | undefined;
+  /** Undefined until the host has been reconnected. */
+  reconnectedAt?: number | undefined;
   /** The attempt in progress, which all steps of the host wait for. */
-  returning?: Promise<void> | undefined;
+  currentAttempt?: Promise<void> | undefined;
 }
 
 /**
- * Repeats work of a run after a host was lost and connected again: resources are compared again, and supervised commands that
- * continued are attached to. If a host does not come back, or is lost again and again, the work fails after a limited time.
+ * Reconnects lost hosts and retries the work of a run, which diffs its resources again and reattaches to supervised commands.
+ * If a host does not come back, or its connection keeps flapping, the work fails after a limited time.
  */
 export class Reconnecting {
   readonly #losses = new Map<string, Loss>();
 
   /**
-   * @param reach reconnects a host and takes its lease for this run again
-   * @param knows whether `reach` can connect to a host
+   * @param reconnect reconnects a host and takes its lease for this run again
+   * @param canReconnect whether `reconnect` can connect to a host
    */
   constructor(
-    readonly reach: (host: string, signal: AbortSignal) => Promise<void>,
-    readonly knows: (host: string) => boolean,
+    readonly reconnect: (host: string, signal: AbortSignal) => Promise<void>,
+    readonly canReconnect: (host: string) => boolean,
     readonly limits: ReconnectPolicy = persistence,
   ) {}
 
   /**
-   * `waiting` is called with each host that the work waits for. Work that failed after this computer was asleep is repeated.
+   * `onWait` is called with each host that the work waits for. Work that failed after a suspend is retried too.
    * @throws the errors of `work`, except lost connections; `ssh.connection-lost` if a host did not come back
    */
-  async lasting<T>(work: () => Promise<T>, waiting: (host: string) => void, signal: AbortSignal): Promise<T> {
+  async lasting<T>(work: () => Promise<T>, onWait: (host: string) => void, signal: AbortSignal): Promise<T> {
     for (;;) {
       const sleep = watchForSleep();
       try {
         return await work();
       } catch (error) {
         if (!(error instanceof ProblemError)) throw error;
-        // its time limits passed while the computer slept
+        // its timeouts expired while the operator's machine was suspended
         if (sleep.hasHappened() && !signal.aborted) continue;
-        const lost = this.#lostIn(error);
+        const lost = this.#findLostHosts(error);
         if (lost === undefined || signal.aborted) throw error;
-        if (hasNoAnswer(error) && (await this.#allAnswer(lost, signal))) throw error;
-        lost.forEach(waiting);
-        await Promise.all(lost.map((host) => this.#comeBack(host, error, signal)));
+        if (hasNoAnswer(error) && (await this.#areAllResponsive(lost, signal))) throw error;
+        lost.forEach(onWait);
+        await Promise.all(lost.map((host) => this.#waitForHost(host, error, signal)));
       } finally {
         sleep.stop();
       }
@@ -102,18 +102,18 @@ export class Reconnecting {
   }
 
   /** The hosts whose connections broke, if that is the only problem. */
-  #lostIn(error: ProblemError): readonly string[] | undefined {
-    const hosts = error.problems.map(({ code, host = '' }) => (isSilence(code) && this.knows(host) ? host : ''));
+  #findLostHosts(error: ProblemError): readonly string[] | undefined {
+    const hosts = error.problems.map(({ code, host = '' }) => (isUnresponsive(code) && this.canReconnect(host) ? host : ''));
     return hosts.includes('') ? undefined : [...new Set(hosts)];
   }
 
   /**
-   * A single slow request times out earlier than a silent connection. If the host still answers other requests, it was slow and
+   * A single slow request times out earlier than an unresponsive connection. If the host still answers other requests, it was slow and
    * is not lost.
    */
-  async #allAnswer(hosts: readonly string[], signal: AbortSignal): Promise<boolean> {
+  async #areAllResponsive(hosts: readonly string[], signal: AbortSignal): Promise<boolean> {
     const answers = hosts.map((host) =>
-      this.reach(host, signal).then(
+      this.reconnect(host, signal).then(
         () => true,
         (failure: unknown) => !isUnreachable(failure),
       ),
@@ -121,32 +121,32 @@ export class Reconnecting {
     return !(await Promise.all(answers)).includes(false);
   }
 
-  #comeBack(host: string, error: ProblemError, signal: AbortSignal): Promise<void> {
-    const known = this.#losses.get(host);
-    if (known?.returning !== undefined) return known.returning;
+  #waitForHost(host: string, error: ProblemError, signal: AbortSignal): Promise<void> {
+    const previous = this.#losses.get(host);
+    if (previous?.currentAttempt !== undefined) return previous.currentAttempt;
     const now = performance.now();
-    const again = known !== undefined && now - (known.back ?? now) < SETTLED;
-    const loss: Loss = again ? known : { since: now, pause: this.limits.firstPause, attempts: 0 };
+    const isFlapping = previous !== undefined && now - (previous.reconnectedAt ?? now) < STABLE_MS;
+    const loss: Loss = isFlapping ? previous : { since: now, pause: this.limits.firstPause, attempts: 0 };
     this.#losses.set(host, loss);
-    loss.returning = this.#try(host, loss, error, signal).finally(() => {
-      loss.returning = undefined;
+    loss.currentAttempt = this.#retryWithBackoff(host, loss, error, signal).finally(() => {
+      loss.currentAttempt = undefined;
     });
-    return loss.returning;
+    return loss.currentAttempt;
   }
 
-  async #try(host: string, loss: Loss, first: ProblemError, signal: AbortSignal): Promise<void> {
+  async #retryWithBackoff(host: string, loss: Loss, first: ProblemError, signal: AbortSignal): Promise<void> {
     for (let error = first; ;) {
-      const unreachable = performance.now() - loss.since;
-      if (unreachable + loss.pause > this.limits.within) throw givenUp(error, host, loss, unreachable);
+      const downtimeMs = performance.now() - loss.since;
+      if (downtimeMs + loss.pause > this.limits.within) throw connectionLostError(error, host, loss, downtimeMs);
       await sleep(loss.pause, undefined, { signal });
       loss.pause = Math.min(loss.pause * 2, this.limits.longestPause);
       loss.attempts += 1;
       try {
-        await this.reach(host, signal);
-        loss.back = performance.now();
+        await this.reconnect(host, signal);
+        loss.reconnectedAt = performance.now();
         return;
       } catch (failure) {
-        // a refused login or a changed host key does not get better by trying again
+        // a refused login or a changed host key is not fixed by retrying
         if (!isUnreachable(failure) || signal.aborted) throw failure;
         error = failure;
       }
@@ -154,18 +154,23 @@ export class Reconnecting {
   }
 }
 
-const isSilence = (code: string): boolean => code === 'ssh.connection-lost' || code === 'node.no-answer';
+const isUnresponsive = (code: string): boolean => code === 'ssh.connection-lost' || code === 'node.no-answer';
 const hasNoAnswer = (error: unknown): boolean =>
   error instanceof ProblemError && error.problems.some(({ code }) => code === 'node.no-answer');
-/** Whether a host with this error may come back by itself. A login that was cut off had been accepted before in this run. */
+/** Whether a host with this error may come back by itself. An interrupted login is retried because it succeeded earlier in this run. */
 const isUnreachable = (error: unknown): error is ProblemError =>
   error instanceof ProblemError &&
-  error.problems.every(({ code }) => isSilence(code) || code === 'ssh.unreachable' || code === 'ssh.login-cut-off');
+  error.problems.every(({ code }) => isUnresponsive(code) || code === 'ssh.unreachable' || code === 'ssh.login-cut-off');
 
 /** The problem of a lost host, with the duration and number of attempts; the error of the last attempt is its evidence. */
-function givenUp({ problems: [last] }: ProblemError, host: string, { attempts }: Loss, unreachable: number): ProblemError {
+function connectionLostError(
+  { problems: [last] }: ProblemError,
+  host: string,
+  { attempts }: Loss,
+  downtimeMs: number,
+): ProblemError {
   const address = typeof last.params['address'] === 'string' ? last.params['address'] : host;
   const reason = last.params['reason'] === 'closed' ? 'closed' : 'silent';
-  const params = { address, reason, attempts, seconds: Math.round(unreachable / 1000) } as const;
+  const params = { address, reason, attempts, seconds: Math.round(downtimeMs / 1000) } as const;
   return new ProblemError(problem('ssh.connection-lost', params, { host, evidence: last.evidence }));
 }

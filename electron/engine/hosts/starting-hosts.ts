@@ -2,38 +2,38 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Problem } from '../../../shared/problems/problem.ts';
 import type { ReconnectPolicy } from './reconnect.ts';
 
-/** How long hosts are waited for that are being switched on: a server with much memory tests it for minutes. */
+/** How long to wait for booting hosts. The power-on memory test of a large server takes minutes. */
 export const booting: ReconnectPolicy = { within: 600_000, firstPause: 5_000, longestPause: 15_000 };
 
-/** For hosts that may just be starting. */
+/** Options for waiting for hosts that may be booting. */
 export interface BootWaitOptions {
   readonly limits: ReconnectPolicy;
-  /** Called with the hosts that do not answer, whenever there are others. */
+  /** Called with the unreachable hosts whenever that list changes. */
   readonly missing: (hosts: readonly string[]) => void;
 }
 
 /**
- * Tries the hosts that do not answer until they do, or their time is over.
- * @param first why hosts were not reached at first
+ * Retries unreachable hosts until they answer or the timeout expires.
+ * @param initialProblems the errors of the first attempt
  * @param attempt tries these hosts once more
- * @returns why hosts are still not reached. A refused login does not get better by trying again
+ * @returns the remaining connection errors. A refused login is not retried
  */
 export async function untilStarted(
-  first: readonly Problem[],
+  initialProblems: readonly Problem[],
   attempt: (hosts: readonly string[]) => Promise<readonly Problem[]>,
   { limits, missing }: BootWaitOptions,
   signal: AbortSignal,
 ): Promise<readonly Problem[]> {
   const end = performance.now() + limits.within;
-  let problems = first;
-  let told = '';
+  let problems = initialProblems;
+  let lastReported = '';
   for (let pause = limits.firstPause; performance.now() + pause < end; pause = Math.min(pause * 2, limits.longestPause)) {
-    const silent = problems.filter(({ code }) => code === 'ssh.unreachable').map(({ host = '' }) => host);
-    if (silent.length === 0) break;
-    if (silent.join() !== told) missing(silent);
-    told = silent.join();
+    const unreachable = problems.filter(({ code }) => code === 'ssh.unreachable').map(({ host = '' }) => host);
+    if (unreachable.length === 0) break;
+    if (unreachable.join() !== lastReported) missing(unreachable);
+    lastReported = unreachable.join();
     await sleep(pause, undefined, { signal });
-    problems = [...problems.filter(({ host = '' }) => !silent.includes(host)), ...(await attempt(silent))];
+    problems = [...problems.filter(({ host = '' }) => !unreachable.includes(host)), ...(await attempt(unreachable))];
   }
   return problems;
 }

@@ -13,13 +13,13 @@ export interface Answer {
   /** 0 if the request succeeded. */
   readonly status: number;
   readonly output: Buffer;
-  /** The end of what was written to stderr. */
+  /** The request's stderr, truncated. */
   readonly errors: Buffer;
   /** When the answer arrived, in ms since the epoch by the operator's clock. */
   readonly at: number;
 }
 
-/** A request to a host, and how to read its answer. Created by the functions in verbs.ts, sent by `Node.ask`. */
+/** A request to a host, and the parser of its answer. Created by the functions in verbs.ts, sent by a `Node`. */
 export interface Ask<T> {
   readonly verb: string;
   readonly args: readonly string[];
@@ -37,7 +37,7 @@ export interface Ask<T> {
 /** The results of several requests, in their order. */
 export type Results<A extends readonly Ask<unknown>[]> = { -readonly [I in keyof A]: A[I] extends Ask<infer T> ? T : never };
 
-/** A failed request; `Node.ask` turns it into a problem. */
+/** A failed request; the `Node` turns it into a problem. */
 export class VerbFailed extends Error {
   override readonly name = 'VerbFailed';
   readonly evidence: readonly string[];
@@ -54,6 +54,6 @@ export class VerbFailed extends Error {
 /** The output of an answer, if the request succeeded. */
 export function okay(answer: Answer): Buffer {
   if (answer.status === 0) return answer.output;
-  const said = answer.errors.length > 0 ? answer.errors : answer.output;
-  throw new VerbFailed(answer.status, evidenceOf(said.toString('utf8'), 30));
+  const diagnostics = answer.errors.length > 0 ? answer.errors : answer.output;
+  throw new VerbFailed(answer.status, evidenceOf(diagnostics.toString('utf8'), 30));
 }

@@ -5,7 +5,7 @@ import type { Answer, Ask } from './ask.ts';
 import { Channel, type HelperDirectories } from './channel.ts';
 
 /** By default sshd allows ten sessions on a connection (MaxSessions); this many are enough for a host. */
-const MOST_CHANNELS = 3;
+const MAX_CHANNELS = 3;
 interface Waiter {
   readonly long: boolean;
   readonly take: (channel: Channel) => void;
@@ -24,8 +24,8 @@ export class ChannelPool {
   readonly #busy = new Set<Channel>();
   #waiting: Waiter[] = [];
   #opening = 0;
-  #long = 0;
-  #most = MOST_CHANNELS;
+  #longRequests = 0;
+  #maxChannels = MAX_CHANNELS;
   #closed = false;
 
   constructor(transport: Transport, directories: HelperDirectories) {
@@ -34,17 +34,17 @@ export class ChannelPool {
   }
 
   /** Sends requests over a free channel, or waits for one. */
-  async exchange(asks: readonly Ask<unknown>[], signal: AbortSignal): Promise<Answer[]> {
-    const long = asks.some((ask) => ask.long);
+  async exchange(requests: readonly Ask<unknown>[], signal: AbortSignal): Promise<Answer[]> {
+    const long = requests.some((request) => request.long);
     const channel = await this.#acquire(long, signal);
     try {
-      return await channel.exchange(asks, signal);
+      return await channel.exchange(requests, signal);
     } finally {
       this.#busy.delete(channel);
-      if (long) this.#long--;
+      if (long) this.#longRequests--;
       if (this.#closed) channel.close();
       else if (!channel.broken) this.#idle.push(channel);
-      this.#serve();
+      this.#dispatch();
     }
   }
 
@@ -76,17 +76,17 @@ export class ChannelPool {
         this.#waiting = this.#waiting.filter((other) => other !== waiter);
         reject(reason);
       });
-      this.#serve();
+      this.#dispatch();
     });
   }
 
   /** Gives free channels to waiting requests, in their order. */
-  #serve(): void {
+  #dispatch(): void {
     for (const waiter of [...this.#waiting]) {
-      if (waiter.long && this.#long >= Math.max(1, this.#most - 1)) continue;
+      if (waiter.long && this.#longRequests >= Math.max(1, this.#maxChannels - 1)) continue;
       const channel = this.#takeIdle();
-      if (channel) this.#give(waiter, channel);
-      else if (this.#busy.size + this.#opening < this.#most) void this.#open(waiter);
+      if (channel) this.#assign(waiter, channel);
+      else if (this.#busy.size + this.#opening < this.#maxChannels) void this.#open(waiter);
       else return;
     }
   }
@@ -96,17 +96,17 @@ export class ChannelPool {
     return undefined;
   }
 
-  #give(waiter: Waiter, channel: Channel): void {
+  #assign(waiter: Waiter, channel: Channel): void {
     this.#waiting = this.#waiting.filter((other) => other !== waiter);
     this.#busy.add(channel);
-    if (waiter.long) this.#long++;
+    if (waiter.long) this.#longRequests++;
     waiter.take(channel);
   }
 
   async #open(waiter: Waiter): Promise<void> {
     this.#waiting = this.#waiting.filter((other) => other !== waiter);
     this.#opening++;
-    if (waiter.long) this.#long++;
+    if (waiter.long) this.#longRequests++;
     try {
       if (this.#closed) throw new ProblemError(problem('root.shell-ended', { exit: 'closed' }, { host: this.#transport.host }));
       const channel = await Channel.open(this.#transport, this.#directories, waiter.signal);
@@ -115,7 +115,7 @@ export class ChannelPool {
       waiter.take(channel);
     } catch (error) {
       this.#opening--;
-      if (waiter.long) this.#long--;
+      if (waiter.long) this.#longRequests--;
       const others = this.#busy.size + this.#opening + this.#idle.length;
       if (
         others > 0 &&
@@ -123,10 +123,10 @@ export class ChannelPool {
         error instanceof ProblemError &&
         error.problems[0].code === 'ssh.no-more-sessions'
       ) {
-        this.#most = others;
+        this.#maxChannels = others;
         this.#waiting.unshift(waiter);
       } else waiter.fail(error);
     }
-    this.#serve();
+    this.#dispatch();
   }
 }

@@ -4,8 +4,7 @@ import { onAbort, orAborted } from '../ssh/abort.ts';
 import type { RootStream, Transport } from '../ssh/transport.ts';
 import type { Answer, Ask, Payload } from './ask.ts';
 import { FrameReader, type Frame } from './frames.ts';
-import { helperText } from './helper-text.ts';
-import { loader } from './loader.ts';
+import { helperText, loader } from './helper-text.ts';
 import { encodeToken, requestLine } from './tokens.ts';
 
 /** The directories of the helper on a host. */
@@ -23,7 +22,7 @@ export class Channel {
   readonly #host: string;
   readonly #stream: RootStream;
   readonly #frames = new FrameReader();
-  #expecting: { readonly take: (frame: Frame) => void; readonly fail: (error: Error) => void } | undefined;
+  #pending: { readonly take: (frame: Frame) => void; readonly fail: (error: Error) => void } | undefined;
   #failure: Error | undefined;
   #nextId = 1;
 
@@ -34,9 +33,9 @@ export class Channel {
     const stream = await transport.startRoot(loader, signal);
     const deadline = AbortSignal.any([signal, AbortSignal.timeout(GREETING_SECONDS * 1000)]);
     const output = stream.output[Symbol.asyncIterator]();
-    const begin = [directories.state, directories.run, nodePath].map(encodeToken).join(' ');
+    const setupLine = [directories.state, directories.run, nodePath].map(encodeToken).join(' ');
     const greet = async (): Promise<Channel> => {
-      await stream.write(Buffer.concat([Buffer.from(`${helperText().length}\n`), helperText(), Buffer.from(`${begin}\n`)]));
+      await stream.write(Buffer.concat([Buffer.from(`${helperText().length}\n`), helperText(), Buffer.from(`${setupLine}\n`)]));
       let greeting = '';
       while (!greeting.includes('\n') && greeting.length < 4096) {
         const next = await output.next();
@@ -45,9 +44,10 @@ export class Channel {
       }
       const [line = '', ...rest] = greeting.split('\n');
       const uid = GREETING.exec(line)?.[1];
-      const at = { host: transport.host };
-      if (uid === undefined || rest.join('') !== '') throw new ProblemError(problem('node.malformed', { verb: 'greeting' }, at));
-      if (uid !== '0') throw new ProblemError(problem('node.not-root', { uid }, at));
+      const origin = { host: transport.host };
+      if (uid === undefined || rest.join('') !== '')
+        throw new ProblemError(problem('node.malformed', { verb: 'greeting' }, origin));
+      if (uid !== '0') throw new ProblemError(problem('node.not-root', { uid }, origin));
       return new Channel(transport.host, stream, output);
     };
     try {
@@ -68,12 +68,12 @@ export class Channel {
     void this.#listen(output);
   }
 
-  /** Whether it cannot be used any more. */
+  /** Whether the channel is closed or has failed. */
   get broken(): boolean {
     return this.#failure !== undefined;
   }
 
-  /** Lets the helper end when it has nothing left to do. */
+  /** Lets the helper exit when it has nothing left to do. */
   close(): void {
     this.#failure ??= new ProblemError(problem('root.shell-ended', { exit: 'closed' }, { host: this.#host }));
     // on a terminal the input cannot be closed
@@ -88,7 +88,7 @@ export class Channel {
     if (this.#failure === undefined) {
       this.#failure = error;
       this.#stream.destroy();
-      this.#expecting?.fail(error);
+      this.#pending?.fail(error);
     }
   }
 
@@ -96,67 +96,67 @@ export class Channel {
    * Sends requests and returns their answers. If a request with a payload fails, the later ones are not answered. After an
    * exception the channel is broken.
    */
-  async exchange(asks: readonly Ask<unknown>[], signal: AbortSignal): Promise<Answer[]> {
+  async exchange(requests: readonly Ask<unknown>[], signal: AbortSignal): Promise<Answer[]> {
     if (this.#failure) throw this.#failure;
-    const first = this.#nextId;
-    this.#nextId += asks.length;
+    const firstId = this.#nextId;
+    this.#nextId += requests.length;
     const answers: Answer[] = [];
-    const seconds = Math.max(...asks.map((ask) => ask.seconds));
-    const watch = setTimeout(() => {
-      const verb = asks[answers.length]?.verb ?? '';
+    const seconds = Math.max(...requests.map((request) => request.seconds));
+    const timer = setTimeout(() => {
+      const verb = requests[answers.length]?.verb ?? '';
       this.destroy(new ProblemError(problem('node.no-answer', { verb, seconds }, { host: this.#host })));
     }, seconds * 1000);
     const stopListening = onAbort(signal, (reason) => this.destroy(reason));
     try {
       await new Promise<void>((resolve, reject) => {
         const take = (frame: Frame) => {
-          watch.refresh();
-          const ask = asks[answers.length];
-          if (ask === undefined || frame.id !== first + answers.length) {
-            this.destroy(new ProblemError(problem('node.malformed', { verb: ask?.verb ?? 'nothing' }, { host: this.#host })));
+          timer.refresh();
+          const request = requests[answers.length];
+          if (request === undefined || frame.id !== firstId + answers.length) {
+            this.destroy(new ProblemError(problem('node.malformed', { verb: request?.verb ?? 'nothing' }, { host: this.#host })));
             return;
           }
           answers.push({ status: frame.status, output: frame.output, errors: frame.errors, at: Date.now() });
-          if (ask.payload && frame.status !== 0) {
-            // its input no longer matches the protocol, so it will end by itself
-            this.#expecting = undefined;
+          if (request.payload && frame.status !== 0) {
+            // the helper's input is out of sync, so the helper exits
+            this.#pending = undefined;
             this.destroy(new ProblemError(problem('root.shell-ended', { exit: 'failed' }, { host: this.#host })));
             resolve();
-          } else if (answers.length === asks.length) resolve();
+          } else if (answers.length === requests.length) resolve();
         };
-        this.#expecting = { take, fail: reject };
+        this.#pending = { take, fail: reject };
         if (this.#failure) reject(this.#failure);
-        else if (asks.length === 0) resolve();
-        else this.#send(asks, first, watch).catch((error: unknown) => this.#sendFailed(error));
+        else if (requests.length === 0) resolve();
+        else this.#send(requests, firstId, timer).catch((error: unknown) => this.#sendFailed(error));
       });
       return answers;
     } finally {
-      clearTimeout(watch);
+      clearTimeout(timer);
       stopListening();
-      this.#expecting = undefined;
+      this.#pending = undefined;
     }
   }
 
-  async #send(asks: readonly Ask<unknown>[], first: number, watch: NodeJS.Timeout): Promise<void> {
+  async #send(requests: readonly Ask<unknown>[], firstId: number, timer: NodeJS.Timeout): Promise<void> {
     let lines = '';
-    for (const [i, ask] of asks.entries()) {
-      lines += requestLine(first + i, ask.verb, ask.args);
-      if (!ask.payload) continue;
+    for (const [i, request] of requests.entries()) {
+      lines += requestLine(firstId + i, request.verb, request.args);
+      if (!request.payload) continue;
       await this.#stream.write(Buffer.from(lines));
       lines = '';
-      await this.#sendPayload(ask.payload, watch);
+      await this.#sendPayload(request.payload, timer);
     }
     if (lines !== '') await this.#stream.write(Buffer.from(lines));
   }
 
-  async #sendPayload({ size, open, progress }: Payload, watch: NodeJS.Timeout): Promise<void> {
+  async #sendPayload({ size, open, progress }: Payload, timer: NodeJS.Timeout): Promise<void> {
     let sent = 0;
     for await (const chunk of open()) {
       if (this.#failure) return;
       sent += chunk.length;
       if (sent > size) break;
       await this.#stream.write(chunk);
-      watch.refresh();
+      timer.refresh();
       progress?.(sent);
     }
     if (sent !== size) throw new RangeError(`a payload of ${sent} bytes instead of ${size}`);
@@ -174,16 +174,17 @@ export class Channel {
     try {
       for (let next = await output.next(); !next.done; next = await output.next())
         for (const frame of this.#frames.push(next.value)) {
-          if (!this.#expecting) throw new SyntaxError('an answer to nothing');
-          this.#expecting.take(frame);
+          if (!this.#pending) throw new SyntaxError('an answer without a request');
+          this.#pending.take(frame);
         }
       const { code, signal } = await this.#stream.closed;
       this.destroy(new ProblemError(problem('root.shell-ended', { exit: String(signal ?? code) }, { host: this.#host })));
     } catch (error) {
-      const at = { host: this.#host };
+      const origin = { host: this.#host };
       if (error instanceof ProblemError) this.destroy(error);
-      else if (error instanceof SyntaxError) this.destroy(new ProblemError(problem('node.malformed', { verb: 'answer' }, at)));
-      else this.destroy(new ProblemError(problem('root.shell-ended', { exit: 'closed' }, at)));
+      else if (error instanceof SyntaxError)
+        this.destroy(new ProblemError(problem('node.malformed', { verb: 'answer' }, origin)));
+      else this.destroy(new ProblemError(problem('root.shell-ended', { exit: 'closed' }, origin)));
     }
   }
 }

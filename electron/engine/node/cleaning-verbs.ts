@@ -1,27 +1,27 @@
 import type { Leftovers } from '../../../shared/plan/resources/cleared.ts';
 import { okay, type Ask } from './ask.ts';
 
-/** In seconds. Containers get some time to end by themselves. */
-const PATIENCE = 600;
+/** Includes the grace period of containers. */
+const CLEAR_TIMEOUT_SECONDS = 600;
 
-/** What is still there, one line each. `others` are files that somebody else has changed since Barque wrote them: they stay. */
-export const left = (what: Leftovers | 'others', of: readonly string[]): Ask<string[]> => ({
+/** Lists a cluster's leftovers of one kind. `others` are files that somebody else has changed since Barque wrote them; they are preserved. */
+export const left = (kind: Leftovers | 'others', args: readonly string[]): Ask<string[]> => ({
   verb: 'left',
-  args: [what, ...of],
+  args: [kind, ...args],
   seconds: 60,
   read: (answer) => okay(answer).toString('utf8').split('\n').slice(0, -1),
 });
 
-/** Removes it. */
-export const clear = (what: Leftovers, of: readonly string[]): Ask<void> => ({
+/** Removes a cluster's leftovers of one kind. */
+export const clear = (kind: Leftovers, args: readonly string[]): Ask<void> => ({
   verb: 'clear',
-  args: [what, ...of],
-  seconds: PATIENCE,
+  args: [kind, ...args],
+  seconds: CLEAR_TIMEOUT_SECONDS,
   long: true,
   read: (answer) => void okay(answer),
 });
 
-/** Notes what these directories hold, unless that was done before. `clear` leaves it alone. */
+/** Records the entries of these directories, unless that was done before. Cleanup preserves those entries. */
 export const takeInventory = (directories: readonly string[]): Ask<void> => ({
   verb: 'inventory',
   args: [...directories],

@@ -13,12 +13,12 @@ export type CommandState =
   | { readonly state: 'finished'; readonly cluster: string; readonly status: number; readonly output: Buffer };
 
 const unitPart = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9_.-]{0,63}$/);
-const word = z.string().regex(/^[A-Za-z0-9._:-]{1,128}$/);
+const identifier = z.string().regex(/^[A-Za-z0-9._:-]{1,128}$/);
 
 /** The result of starting a command; `guarded` says what prevented it. */
 export type Started = 'started' | 'running' | { readonly guarded: string };
 
-const answered = z
+const startResult = z
   .string()
   .regex(/^(started|running|guarded .*)$/s)
   .transform((text): Started => {
@@ -37,17 +37,17 @@ const answered = z
  * already running, and nothing was started. The guard is checked in the same request, and nothing is started if it fails.
  */
 export const start = (unit: string, cluster: string, argv: readonly string[], guard?: Guard): Ask<Started> => {
-  const { absent = '-', silent = [] } = guard ?? {};
+  const { absent = '-', silent: guardCommand = [] } = guard ?? {};
   return {
     verb: 'start',
-    args: [unitPart.parse(unit), word.parse(cluster), absent, String(silent.length), ...silent, ...argv],
+    args: [unitPart.parse(unit), identifier.parse(cluster), absent, String(guardCommand.length), ...guardCommand, ...argv],
     seconds: 60,
-    read: (answer) => answered.parse(okay(answer).toString('utf8').trim()),
+    read: (answer) => startResult.parse(okay(answer).toString('utf8').trim()),
   };
 };
 
-/** The most new output that the helper sends at once, in bytes. */
-const PORTION = 64 * 1024;
+/** The largest chunk of new output that the helper sends at once. */
+const MAX_OUTPUT_BYTES = 64 * 1024;
 
 /** The state of a command and its output from `offset` on (at most 64 KiB); waits up to `seconds` for its end. */
 export const wait = (unit: string, offset: number, seconds: number): Ask<CommandState> => ({
@@ -60,10 +60,10 @@ export const wait = (unit: string, offset: number, seconds: number): Ask<Command
     const end = all.indexOf('\n');
     const head = all.subarray(0, end).toString('utf8');
     const output = all.subarray(end + 1);
-    if (output.length > PORTION) throw new SyntaxError('more output than is asked for');
+    if (output.length > MAX_OUTPUT_BYTES) throw new SyntaxError('more output than was requested');
     if (head === 'none') return { state: 'none' };
     const [, state, cluster, status] = /^(running|lost|finished) ([\w.:-]+)(?: (\d{1,3}))?$/.exec(head) ?? [];
-    if (state === undefined || cluster === undefined) throw new SyntaxError('no state of a command');
+    if (state === undefined || cluster === undefined) throw new SyntaxError('invalid command state');
     if (state === 'finished') return { state, cluster, status: z.coerce.number().parse(status), output };
     return { state: state === 'running' ? state : 'lost', cluster, output };
   },

@@ -1,35 +1,35 @@
 import type { Node } from './node.ts';
 
-/** However much advances, waiting ends after this many times its limit. */
+/** Progress extends a deadline to at most this multiple of its timeout. */
 const MAX_EXTENSION = 4;
 
-/** The time limit of waiting for something on hosts. It grows with the slowest of them, and begins anew when something advances. */
+/** A deadline for polling hosts. Its timeout scales with the slowest host, and restarts when there is progress. */
 export class Deadline {
-  readonly #usual: number;
+  readonly #baseSeconds: number;
   readonly #nodes: readonly Pick<Node, 'pace'>[];
-  readonly #begun = performance.now();
-  #advanced = this.#begun;
-  readonly #seen = new Set<string>();
+  readonly #startedAt = performance.now();
+  #lastProgressAt = this.#startedAt;
+  readonly #knownStates = new Set<string>();
 
-  /** @param seconds the limit on a usual host */
+  /** @param seconds the timeout on a host of normal speed */
   constructor(seconds: number, ...nodes: readonly Pick<Node, 'pace'>[]) {
-    this.#usual = seconds;
+    this.#baseSeconds = seconds;
     this.#nodes = nodes;
   }
 
-  /** The limit as it is now. */
+  /** The current, scaled timeout. */
   get seconds(): number {
-    return this.#usual * Math.max(...this.#nodes.map(({ pace }) => pace.factor));
+    return this.#baseSeconds * Math.max(...this.#nodes.map(({ pace }) => pace.factor));
   }
 
   get passed(): boolean {
     const limit = this.seconds * 1000;
-    return performance.now() >= Math.min(this.#advanced + limit, this.#begun + MAX_EXTENSION * limit);
+    return performance.now() >= Math.min(this.#lastProgressAt + limit, this.#startedAt + MAX_EXTENSION * limit);
   }
 
-  /** Notes the present state. Only one that is new counts as an advance: a crash loop returns to its earlier states. */
+  /** Records the current state. Only a new state counts as progress, because a crash loop returns to its earlier states. */
   reached(state: string): void {
-    if (this.#seen.size > 0 && !this.#seen.has(state)) this.#advanced = performance.now();
-    this.#seen.add(state);
+    if (this.#knownStates.size > 0 && !this.#knownStates.has(state)) this.#lastProgressAt = performance.now();
+    this.#knownStates.add(state);
   }
 }

@@ -14,11 +14,11 @@ const readClock = (): Ask<{ hostMs: number; receivedMs: number }> => ({
 });
 
 function readSections({ programs, paths, addresses, accounts = [], disk }: FactsQuery): Ask<Sections> {
-  const mark = randomUUID();
+  const marker = randomUUID();
   return {
     verb: 'facts',
     args: [
-      mark,
+      marker,
       ...programs,
       ...paths,
       ...addresses,
@@ -26,28 +26,28 @@ function readSections({ programs, paths, addresses, accounts = [], disk }: Facts
       ...(disk === undefined ? [] : [`disk:${disk}`]),
     ],
     seconds: 60,
-    read: (answer) => splitSections(okay(answer).toString('utf8'), mark),
+    read: (answer) => splitSections(okay(answer).toString('utf8'), marker),
   };
 }
 
 /**
  * Probes a host in one round trip. If the helper is not running yet it is started first, so that this does not distort the
  * measurement of the clock.
- * @throws {ProblemError} as `Node.ask`
+ * @throws {ProblemError} `node.*`, `ssh.*`, `root.*`
  */
 export async function probe(node: Node, query: FactsQuery, signal: AbortSignal): Promise<HostFacts> {
   return (await probeWith(node, query, [], signal)).facts;
 }
 
-/** The same, together with more requests. @throws {ProblemError} as `Node.ask` */
+/** Probes a host and sends more requests in the same round trip. @throws {ProblemError} `node.*`, `ssh.*`, `root.*` */
 export async function probeWith<const A extends readonly Ask<unknown>[]>(
   node: Node,
   query: FactsQuery,
-  also: A,
+  extraRequests: A,
   signal: AbortSignal,
 ): Promise<{ readonly facts: HostFacts; readonly answers: Results<A> }> {
   await node.ask([readClock()], signal);
   const sentMs = Date.now();
-  const [clock, sections, ...answers] = await node.ask([readClock(), readSections(query), ...also], signal);
+  const [clock, sections, ...answers] = await node.ask([readClock(), readSections(query), ...extraRequests], signal);
   return { facts: hostFacts.parse(parseFacts(sections, query, { ...clock, sentMs })), answers };
 }

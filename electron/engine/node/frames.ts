@@ -1,4 +1,4 @@
-/** An answer as it was received. */
+/** One decoded answer of the helper. */
 export interface Frame {
   readonly id: number;
   readonly status: number;
@@ -7,9 +7,9 @@ export interface Frame {
 }
 
 /** The largest answer of any request, in encoded bytes. */
-const LONGEST = 16 * 1024 * 1024;
+const MAX_FRAME_BYTES = 16 * 1024 * 1024;
 /** Lines have 76 characters; one that never ends would be copied with every chunk. */
-const LONGEST_LINE = 4096;
+const MAX_LINE_LENGTH = 4096;
 
 /** Splits the helper's output into answers (helper/protocol.sh describes the format). */
 export class FrameReader {
@@ -27,20 +27,21 @@ export class FrameReader {
     const lines = (this.#rest + chunk.toString('latin1')).split('\n');
     this.#rest = lines.pop() ?? '';
     this.#size += chunk.length;
-    if (this.#size > LONGEST || this.#rest.length > LONGEST_LINE) throw new SyntaxError('an answer without an end');
+    if (this.#size > MAX_FRAME_BYTES || this.#rest.length > MAX_LINE_LENGTH)
+      throw new SyntaxError('an answer exceeds the size limit');
     const frames: Frame[] = [];
     for (const line of lines) {
       if (line === '-' && !this.#inErrors) this.#inErrors = true;
       else if (line.startsWith('.')) frames.push(this.#finish(line));
       else if (/^[A-Za-z0-9+/]*=*$/.test(line)) (this.#inErrors ? this.#errors : this.#output).push(line);
-      else throw new SyntaxError('a line that is no base64');
+      else throw new SyntaxError('a line is not base64');
     }
     return frames;
   }
 
   #finish(line: string): Frame {
     const [, id, status] = /^\. (\d{1,9}) (\d{1,3})$/.exec(line) ?? [];
-    if (id === undefined || status === undefined) throw new SyntaxError('an answer that ends in no status');
+    if (id === undefined || status === undefined) throw new SyntaxError('an answer has no status');
     const decode = (lines: readonly string[]) => Buffer.from(lines.join(''), 'base64');
     const frame = { id: Number(id), status: Number(status), output: decode(this.#output), errors: decode(this.#errors) };
     this.#output = [];

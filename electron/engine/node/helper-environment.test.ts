@@ -7,7 +7,7 @@ import { parseFacts } from '../../../shared/cluster/facts/parse.ts';
 import { splitSections } from '../../../shared/cluster/facts/sections.ts';
 import { helperText } from './helper-text.ts';
 
-describe.skipIf(process.platform !== 'linux')("the environment of the helper's commands", () => {
+describe.skipIf(process.platform !== 'linux')('the node helper', () => {
   const directory = mkdtempSync(join(tmpdir(), 'barque-proxy-'));
   afterAll(() => rmSync(directory, { recursive: true }));
   const helper = join(directory, 'helper');
@@ -45,7 +45,7 @@ describe.skipIf(process.platform !== 'linux')("the environment of the helper's c
     );
   });
 
-  it('keeps a proxy from short commands and from supervised ones', () => {
+  it('removes proxy variables from the environment of all commands', () => {
     writeFileSync(join(directory, 'argv'), 'env\n');
     run('', 'supervise', directory, PATH);
     for (const environment of [answerTo('run 10 env'), answerTo(`read ${directory}/output 65536`)]) {

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import { layout } from '../../../shared/model/layout.ts';
 import { helperParts, helperText } from './helper-text.ts';
 
-it('consists of every file in its directory, and is started by the last one', () => {
+it('the node helper script includes every file of helper/, and calls main only on its last line', () => {
   const files = readdirSync(new URL('helper/', import.meta.url));
   expect(helperParts.map((part) => `${part}.sh`).toSorted()).toEqual(files.toSorted());
   expect(helperText().toString('utf8')).toMatch(/\nmain "\$@"\n$/);
@@ -14,6 +14,6 @@ it('consists of every file in its directory, and is started by the last one', ()
   ).toHaveLength(1);
 });
 
-it('may remove the directory that the layout names as the store of programs', () => {
+it('the node helper may remove the blob store for binaries at its configured path', () => {
   expect(helperText().toString('utf8')).toContain(`| ${layout.programStore}) rm -rf "$1"`);
 });

@@ -1,4 +1,5 @@
 import { programFile } from '../../runtime/program-files.ts';
+import type { RootScript } from '../ssh/transport.ts';
 
 /**
  * The files of `helper/`, in the order in which a host reads them. Only the last one starts anything, so a truncated script does
@@ -21,3 +22,19 @@ let text: Buffer | undefined;
 /** The whole text of the helper. */
 export const helperText = (): Buffer =>
   (text ??= Buffer.concat(helperParts.map((part) => programFile(`helper/${part}.sh`, import.meta.url))));
+
+/**
+ * Starts a node helper: reads its length from a line of the input, then its text, and runs it. `unset TMOUT`, because bash's
+ * `read` would time out; `stty`, because a terminal echoes and edits its input.
+ */
+export const loader: RootScript = {
+  text: [
+    'unset TMOUT',
+    'if [ -t 0 ]; then stty raw -echo; fi',
+    'echo barque-node-ready',
+    'while IFS= read -r line && [ "$line" != barque-node-begin ]; do :; done',
+    'IFS= read -r size && script=$(dd bs="$size" count=1 iflag=fullblock 2>/dev/null) && eval "$script"',
+  ].join('; '),
+  ready: 'barque-node-ready',
+  begin: 'barque-node-begin',
+};

@@ -24,14 +24,14 @@ import * as verbs from './verbs.ts';
 
 const { signal } = new AbortController();
 
-/** A host that was taken over: it greets as the helper does, answers the first request with these bytes, and ends. */
-function hostile(answer: Buffer): Transport {
-  let [writes, ask, close] = [0, (): void => undefined, (): void => undefined];
-  const asked = new Promise<void>((resolve) => (ask = resolve));
+/** A compromised host: it greets like the helper, answers the first request with these bytes, and disconnects. */
+function compromisedHost(answer: Buffer): Transport {
+  let [writes, onRequest, close] = [0, (): void => undefined, (): void => undefined];
+  const requested = new Promise<void>((resolve) => (onRequest = resolve));
   const closed = new Promise<void>((resolve) => (close = resolve)).then(() => ({ code: 0, signal: null, stderr: '' }));
   const output = (async function* () {
     yield Buffer.from('barque-node 1 0\n');
-    await asked;
+    await requested;
     yield answer;
     close();
   })();
@@ -42,20 +42,20 @@ function hostile(answer: Buffer): Transport {
     startRoot: () =>
       Promise.resolve({
         write: () => {
-          if (++writes === 2) ask();
+          if (++writes === 2) onRequest();
           return Promise.resolve();
         },
         output,
         end: () => undefined,
         closed,
-        destroy: () => ask(),
+        destroy: () => onRequest(),
       }),
   };
 }
 
 const hex = 'a1'.repeat(32);
-/** What answers consist of, and what a terminal or a document could stumble over. */
-const words = [
+/** Fragments of valid answers, and strings that could break a terminal or a document. */
+const fragments = [
   ...['+', '-', '0', '?', '=1', 'loaded', 'missing', 'none', 'started', 'running', 'alive', 'gone', 'ready', 'receives'],
   ...[
     'running c',
@@ -98,11 +98,11 @@ const words = [
   ],
 ];
 const text = fc
-  .array(fc.oneof({ weight: 3, arbitrary: fc.constantFrom(...words) }, fc.string({ unit: 'binary', maxLength: 30 })), {
+  .array(fc.oneof({ weight: 3, arbitrary: fc.constantFrom(...fragments) }, fc.string({ unit: 'binary', maxLength: 30 })), {
     maxLength: 25,
   })
   .map((lines) => lines.join('\n'));
-const framed = fc.record({ status: fc.constantFrom(0, 0, 0, 1, 3, 4, 127, 255), output: text, errors: text }).map((said) => {
+const framed = fc.record({ status: fc.constantFrom(0, 0, 0, 1, 3, 4, 127, 255), output: text, errors: text }).map((data) => {
   const encoded = (part: string) =>
     (
       Buffer.from(part)
@@ -111,11 +111,11 @@ const framed = fc.record({ status: fc.constantFrom(0, 0, 0, 1, 3, 4, 127, 255), 
     )
       .map((line) => `${line}\n`)
       .join('');
-  return Buffer.from(`${encoded(said.output)}${said.errors === '' ? '' : `-\n${encoded(said.errors)}`}. 1 ${said.status}\n`);
+  return Buffer.from(`${encoded(data.output)}${data.errors === '' ? '' : `-\n${encoded(data.errors)}`}. 1 ${data.status}\n`);
 });
-const anything = fc.oneof(
+const arbitraryAnswer = fc.oneof(
   { weight: 9, arbitrary: framed },
-  text.map((said) => Buffer.from(said)),
+  text.map((data) => Buffer.from(data)),
   fc.uint8Array().map((bytes) => Buffer.from(bytes)),
 );
 
@@ -138,11 +138,11 @@ const requests: readonly Ask<unknown>[] = [
   showLease(),
 ];
 
-describe('whatever a host answers', () => {
-  it('a request ends with a result or a problem that can be shown', async () => {
+describe('with arbitrary output from a compromised host', () => {
+  it('a request returns a result, or an error that is safe to print', async () => {
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...requests), anything, async (request, answer) => {
-        const node = openNode(hostile(answer));
+      fc.asyncProperty(fc.constantFrom(...requests), arbitraryAnswer, async (request, answer) => {
+        const node = openNode(compromisedHost(answer));
         const thrown: unknown = await node.ask([request], signal).then(
           () => undefined,
           (error: unknown) => error,
@@ -150,15 +150,15 @@ describe('whatever a host answers', () => {
         node.close();
         if (thrown === undefined) return;
         expect(thrown).toBeInstanceOf(ProblemError);
-        const said = thrown instanceof ProblemError ? thrown.problems.flatMap(({ evidence = [] }) => evidence) : [];
-        expect(said.join('')).not.toMatch(/(?!\t)[\p{Cc}\p{Cf}]/u);
-        expect(Math.max(0, ...said.map((line) => line.length))).toBeLessThanOrEqual(500);
+        const data = thrown instanceof ProblemError ? thrown.problems.flatMap(({ evidence = [] }) => evidence) : [];
+        expect(data.join('')).not.toMatch(/(?!\t)[\p{Cc}\p{Cf}]/u);
+        expect(Math.max(0, ...data.map((line) => line.length))).toBeLessThanOrEqual(500);
       }),
       hostileCases,
     );
   });
 
-  it('its facts are valid and bounded', () => {
+  it('the parsed host facts are valid and bounded', () => {
     const query = { programs: ['ip', 'conntrack'], paths: ['/etc/kubernetes'], addresses: ['10.0.0.5'] };
     const clock = { hostMs: 0, sentMs: 0, receivedMs: 0 };
     const sections = [
@@ -177,15 +177,15 @@ describe('whatever a host answers', () => {
       'memory',
     ];
     fc.assert(
-      fc.property(fc.array(fc.tuple(fc.constantFrom(...sections), text), { maxLength: 8 }), (said) => {
-        const answer = said.map(([name, content]) => `\nMARK ${name}\n${content}`).join('');
+      fc.property(fc.array(fc.tuple(fc.constantFrom(...sections), text), { maxLength: 8 }), (data) => {
+        const answer = data.map(([name, content]) => `\nMARK ${name}\n${content}`).join('');
         expect(hostFacts.safeParse(parseFacts(splitSections(answer, 'MARK'), query, clock)).error).toBeUndefined();
       }),
       hostileCases,
     );
   });
 
-  it('what programs print there is read without an exception', () => {
+  it('the parsers of etcdctl and kubectl output do not throw', () => {
     fc.assert(
       fc.property(text, text, (one, other) => {
         etcdViewOf(one, other);

@@ -7,7 +7,7 @@ import { okay, type Answer, type Ask } from './ask.ts';
 import type { Node } from './node.ts';
 
 /**
- * Who uses a host. `life`: the holder is connected; or it is gone but its commands are still running (`busy`); or it is `gone`.
+ * A host's lease. `life`: the holder is connected (`alive`), disconnected with commands still running (`busy`), or `gone`.
  */
 export interface Lease {
   /** The workspace's uid. */
@@ -21,56 +21,60 @@ export interface Lease {
 }
 
 /** How long to wait for an earlier run of the same workspace whose session has not ended yet, in seconds. */
-const PATIENCE = 10;
-/** The same for a renewal that may only be reading its certificates, as it does after each boot. */
-const RENEWAL_PATIENCE = 30;
+const OWN_RUN_WAIT_SECONDS = 10;
+/** How long to wait for an automatic renewal that may only be reading its certificates, as it does after each boot. */
+const RENEWAL_WAIT_SECONDS = 30;
 
-const word = z.string().regex(/^[A-Za-z0-9._:-]{1,128}$/);
+const identifier = z.string().regex(/^[A-Za-z0-9._:-]{1,128}$/);
 const leaseLines = z
   .tuple([z.string(), z.string(), z.string(), z.enum(['alive', 'busy', 'gone']), z.string().regex(/^\d{1,10}$/)])
   .transform(([owner, run, who, life, session]): Lease => ({ owner, run, who: printable(who).slice(0, 200), life, session }));
-const readLease = (output: Buffer): Lease | undefined =>
+const parseLease = (output: Buffer): Lease | undefined =>
   output.length === 0 ? undefined : leaseLines.parse(output.toString('utf8').trimEnd().split('\n'));
 
-const take = (owner: string, run: string, who: string): Ask<Lease | undefined> => ({
+const acquireRequest = (owner: string, run: string, who: string): Ask<Lease | undefined> => ({
   verb: 'lease',
-  args: ['take', word.parse(owner), word.parse(run), printable(who).replace(/\s+/g, ' ').trim()],
+  args: ['take', identifier.parse(owner), identifier.parse(run), printable(who).replace(/\s+/g, ' ').trim()],
   seconds: 60,
-  read: (answer: Answer) => (answer.status === 3 ? readLease(answer.output) : (okay(answer), undefined)),
+  read: (answer: Answer) => (answer.status === 3 ? parseLease(answer.output) : (okay(answer), undefined)),
 });
 
-/** Returns the lease, if this run has it. */
+/** Releases the lease, if this run holds it. */
 export const dropLease = (owner: string, run: string): Ask<void> => ({
   verb: 'lease',
-  args: ['drop', word.parse(owner), word.parse(run)],
+  args: ['drop', identifier.parse(owner), identifier.parse(run)],
   seconds: 60,
   read: (answer) => void okay(answer),
 });
 
-/** The present holder of the lease, if there is one. */
+/** The current holder of the lease, if there is one. */
 export const showLease = (): Ask<Lease | undefined> => ({
   verb: 'lease',
   args: ['show'],
   seconds: 60,
-  read: (answer) => readLease(okay(answer)),
+  read: (answer) => parseLease(okay(answer)),
 });
 
 /**
- * Takes a host's lease for one run. It is held until it is returned, or until the connection has ended and no supervised command
+ * Takes a host's lease for one run. It is held until it is released, or until the connection has ended and no supervised command
  * runs any more. The same run may take it again. Another run of the same workspace takes over from a dead one, including its
  * commands.
- * @throws {ProblemError} `node.held`, with the name of the holder; `node.renewing` if that is the master's own renewal
+ * @throws {ProblemError} `node.held`, with the name of the holder; `node.renewing` if that is the master's automatic certificate renewal
  */
 export async function takeLease(node: Node, owner: string, run: string, who: string, signal: AbortSignal): Promise<void> {
   for (let waited = 0; ; waited += 0.5) {
-    const [held] = await node.ask([take(owner, run, who)], signal);
-    if (!held) return;
-    if (held.owner === renewalLease.owner) {
-      if (held.run === renewalLease.turn || waited >= RENEWAL_PATIENCE)
+    const [holder] = await node.ask([acquireRequest(owner, run, who)], signal);
+    if (!holder) return;
+    if (holder.owner === renewalLease.owner) {
+      if (holder.run === renewalLease.turn || waited >= RENEWAL_WAIT_SECONDS)
         throw new ProblemError(problem('node.renewing', {}, { host: node.host }));
-    } else if (held.owner !== owner || waited >= PATIENCE)
+    } else if (holder.owner !== owner || waited >= OWN_RUN_WAIT_SECONDS)
       throw new ProblemError(
-        problem('node.held', { who: held.who, run: held.run, life: held.life, session: held.session }, { host: node.host }),
+        problem(
+          'node.held',
+          { who: holder.who, run: holder.run, life: holder.life, session: holder.session },
+          { host: node.host },
+        ),
       );
     await sleep(node.pace.pauseMs(500), undefined, { signal });
   }

@@ -10,17 +10,17 @@ export interface Node {
   /** The host's name in the spec. */
   readonly host: string;
   /**
-   * Sends requests (created in verbs.ts) to the host in one round trip and returns their results. They are done in order. If one
-   * fails, the later ones are still done (except after a failed payload), and the first failure is thrown. After a cancellation
-   * or a timeout it is unknown whether a request was done.
+   * Sends requests (created in verbs.ts) to the host in one round trip and returns their results. They run in order. If one
+   * fails, the later ones still run (except after a failed payload), and the first failure is thrown. After a cancellation
+   * or a timeout it is unknown whether a request has run.
    * @throws {ProblemError} `node.*`, `ssh.*`, `root.*`; the signal's reason if it was aborted
    */
-  readonly ask: <const A extends readonly Ask<unknown>[]>(asks: A, signal: AbortSignal) => Promise<Results<A>>;
-  /** How fast the host is; every time limit of work on it follows that. */
+  readonly ask: <const A extends readonly Ask<unknown>[]>(requests: A, signal: AbortSignal) => Promise<Results<A>>;
+  /** The host's measured speed, which scales all its timeouts. */
   readonly pace: Pace;
   /** Opens a TCP connection from the host; absent if that is impossible. */
   readonly dial?: Dial | undefined;
-  /** Ends the helper's processes on the host. Supervised commands continue. */
+  /** Stops the helper's processes on the host. Supervised commands continue. */
   readonly close: () => void;
 }
 
@@ -31,36 +31,40 @@ export function openNode(transport: Transport, directories: HelperDirectories = 
   return {
     host,
     pace,
-    ask: async <const A extends readonly Ask<unknown>[]>(asks: A, signal: AbortSignal) => {
-      if (asks.length === 0) return readAll(host, asks, []);
-      const answers = await pace.exchange(asks, (scaled) => pool.exchange(scaled, signal));
-      return readAll(host, asks, answers);
+    ask: async <const A extends readonly Ask<unknown>[]>(requests: A, signal: AbortSignal) => {
+      if (requests.length === 0) return parseAnswers(host, requests, []);
+      const answers = await pace.exchange(requests, (scaled) => pool.exchange(scaled, signal));
+      return parseAnswers(host, requests, answers);
     },
     dial: transport.dial,
     close: () => pool.close(),
   };
 }
 
-function readAll<const A extends readonly Ask<unknown>[]>(host: string, asks: A, answers: readonly Answer[]): Results<A> {
-  const results = asks.map((ask, i) => {
+function parseAnswers<const A extends readonly Ask<unknown>[]>(
+  host: string,
+  requests: A,
+  answers: readonly Answer[],
+): Results<A> {
+  const results = requests.map((request, i) => {
     const answer = answers[i];
-    if (!answer) throw new ProblemError(problem('node.malformed', { verb: ask.verb }, { host }));
-    return readOne(host, ask, answer);
+    if (!answer) throw new ProblemError(problem('node.malformed', { verb: request.verb }, { host }));
+    return parseAnswer(host, request, answer);
   });
   // TypeScript cannot infer a mapped tuple from map(); each result has the type of the request at its position
   return results as Results<A>;
 }
 
-function readOne(host: string, ask: Ask<unknown>, answer: Answer): unknown {
+function parseAnswer(host: string, request: Ask<unknown>, answer: Answer): unknown {
   try {
-    return ask.read(answer);
+    return request.read(answer);
   } catch (error) {
     if (error instanceof ProblemError) throw error;
     if (error instanceof VerbFailed) {
-      const params = { verb: ask.verb, target: (ask.args[0] ?? '').slice(0, 200), status: error.status };
+      const params = { verb: request.verb, target: (request.args[0] ?? '').slice(0, 200), status: error.status };
       throw new ProblemError(problem('node.verb-failed', params, { host, evidence: error.evidence }));
     }
     // any other error of a reader (zod, a failed match) also means that the answer has the wrong form
-    throw new ProblemError(problem('node.malformed', { verb: ask.verb }, { host }));
+    throw new ProblemError(problem('node.malformed', { verb: request.verb }, { host }));
   }
 }

@@ -1,62 +1,68 @@
 import type { Answer, Ask } from './ask.ts';
 
-/** A query that takes this long, in seconds, marks a slow host. On a usual one it takes a tenth of that. */
-const SLOW_QUERY = 1.5;
-/** The most that Barque multiplies time limits by on its own. */
-const MAX_MEASURED = 10;
+/** A query that takes this long, in seconds, indicates a slow host. Normally it takes a tenth of that. */
+const SLOW_QUERY_SECONDS = 1.5;
+/** The largest timeout factor that Barque derives from measurements. */
+const MAX_MEASURED_FACTOR = 10;
 const MAX_PAUSE_MS = 30_000;
-/** The exit status of a program that was stopped at its time limit. */
+/** The exit status of a command that timeout(1) has stopped. */
 const TIMED_OUT = 124;
 
-/** How fast a host is: what its time limits are multiplied by, and how often it may be polled. */
+/** Tracks a host's speed, and derives the factor for its timeouts and its poll interval. */
 export class Pace {
   /** The durations of the latest kubectl queries, in seconds. */
   #queries: readonly number[] = [];
 
-  /** @param chosen the operator's factor */
+  /** @param chosen the timeout factor that the operator has set */
   constructor(readonly chosen = 1) {}
 
-  /** The fastest counts: one query may be slow for other reasons, such as an election in etcd. */
+  /** Uses the fastest query, because a single query may be slow for other reasons, such as an election in etcd. */
   get #querySeconds(): number {
     return this.#queries.length === 0 ? 0 : Math.min(...this.#queries);
   }
 
   get isSlow(): boolean {
-    return this.#querySeconds >= SLOW_QUERY;
+    return this.#querySeconds >= SLOW_QUERY_SECONDS;
   }
 
   get factor(): number {
-    return Math.max(this.chosen, Math.min(MAX_MEASURED, 1 + Math.floor(this.#querySeconds / SLOW_QUERY)));
+    return Math.max(this.chosen, Math.min(MAX_MEASURED_FACTOR, 1 + Math.floor(this.#querySeconds / SLOW_QUERY_SECONDS)));
   }
 
-  /** The pause between two polls. On a slow host each takes processor time from what it waits for. */
-  pauseMs(usualMs: number): number {
-    return this.isSlow ? Math.min(MAX_PAUSE_MS, Math.max(usualMs, 2000 * this.#querySeconds)) : usualMs;
+  /** The pause between two polls. On a slow host each poll takes CPU time from the awaited work. */
+  pauseMs(defaultMs: number): number {
+    return this.isSlow ? Math.min(MAX_PAUSE_MS, Math.max(defaultMs, 2000 * this.#querySeconds)) : defaultMs;
   }
 
   /**
-   * Sends requests with their time limits multiplied, and learns from how long kubectl takes. A kubectl that the host was too slow
-   * for is run once more, with the longer limit.
+   * Sends requests with scaled timeouts, and measures how long kubectl takes. A kubectl that timed out because the host is slow
+   * is retried once with the longer timeout.
    */
-  async exchange(asks: readonly Ask<unknown>[], send: (asks: readonly Ask<unknown>[]) => Promise<Answer[]>): Promise<Answer[]> {
+  async exchange(
+    requests: readonly Ask<unknown>[],
+    send: (requests: readonly Ask<unknown>[]) => Promise<Answer[]>,
+  ): Promise<Answer[]> {
     const { factor } = this;
-    const answers = await this.#measured(asks, send);
-    for (const [i, ask] of asks.entries()) {
-      if (this.factor <= factor || !isStarved(ask, answers[i])) continue;
-      answers.splice(i, 1, ...(await this.#measured([ask], send)));
+    const answers = await this.#sendAndMeasure(requests, send);
+    for (const [i, request] of requests.entries()) {
+      if (this.factor <= factor || !isStarved(request, answers[i])) continue;
+      answers.splice(i, 1, ...(await this.#sendAndMeasure([request], send)));
     }
     return answers;
   }
 
-  async #measured(asks: readonly Ask<unknown>[], send: (asks: readonly Ask<unknown>[]) => Promise<Answer[]>): Promise<Answer[]> {
-    const scaled = asks.map((ask) => withFactor(ask, this.factor));
-    const sent = Date.now();
+  async #sendAndMeasure(
+    requests: readonly Ask<unknown>[],
+    send: (requests: readonly Ask<unknown>[]) => Promise<Answer[]>,
+  ): Promise<Answer[]> {
+    const scaled = requests.map((request) => scaleTimeouts(request, this.factor));
+    const sentAt = Date.now();
     const answers = await send(scaled);
-    for (const [i, ask] of scaled.entries()) {
+    for (const [i, request] of scaled.entries()) {
       const answer = answers[i];
-      if (isStarved(ask, answer)) this.#queries = [Number(ask.args[0])];
-      else if (answer?.status === 0 && isKubectl(ask) && ask.args.includes('get'))
-        this.#queries = [...this.#queries.slice(-2), (answer.at - (answers[i - 1]?.at ?? sent)) / 1000];
+      if (isStarved(request, answer)) this.#queries = [Number(request.args[0])];
+      else if (answer?.status === 0 && isKubectl(request) && request.args.includes('get'))
+        this.#queries = [...this.#queries.slice(-2), (answer.at - (answers[i - 1]?.at ?? sentAt)) / 1000];
     }
     return answers;
   }
@@ -64,13 +70,13 @@ export class Pace {
 
 const isKubectl = ({ verb, args }: Ask<unknown>): boolean => verb === 'run' && args.some((arg) => arg.endsWith('/kubectl'));
 
-/** kubectl was stopped without a word, later than it would have complained about a server that does not answer. */
-function isStarved(ask: Ask<unknown>, answer: Answer | undefined): boolean {
-  if (answer?.status !== TIMED_OUT || answer.errors.length > 0 || !isKubectl(ask)) return false;
-  const own = /--request-timeout[= ](\d+)s/.exec(ask.args.join(' '))?.[1];
-  // it asks for each kind in turn, and complains only at the end
-  const kinds = ask.args[ask.args.indexOf('get') + 1]?.split(',').length ?? 1;
-  return Number(own) * kinds < Number(ask.args[0]);
+/** Whether kubectl timed out without an error message, although it would have reported an unresponsive API server by then. */
+function isStarved(request: Ask<unknown>, answer: Answer | undefined): boolean {
+  if (answer?.status !== TIMED_OUT || answer.errors.length > 0 || !isKubectl(request)) return false;
+  const requestTimeout = /--request-timeout[= ](\d+)s/.exec(request.args.join(' '))?.[1];
+  // kubectl queries the kinds one after the other, and reports errors only at the end
+  const kinds = request.args[request.args.indexOf('get') + 1]?.split(',').length ?? 1;
+  return Number(requestTimeout) * kinds < Number(request.args[0]);
 }
 
 /** Options of kubectl and etcdctl that limit one request; a supervised command, such as Helm, also has a limit for all its work. */
@@ -79,14 +85,14 @@ const limitOptions: Readonly<Record<string, RegExp>> = {
   start: /^--(request-|command-|dial-)?timeout(=|$)/,
 };
 
-/** A request with all its time limits multiplied: Barque's, the helper's, and those of the program that it runs. */
-function withFactor(ask: Ask<unknown>, factor: number): Ask<unknown> {
-  if (factor === 1) return ask;
-  const option = limitOptions[ask.verb];
-  const args = ask.args.map((arg, i) => {
-    const before = ask.args[i - 1] ?? '';
-    const isLimit = i === ask.limitAt || option?.exec(arg)?.[2] === '=' || option?.exec(before)?.[2] === '';
+/** A request with all its time limits multiplied: Barque's, the helper's, and those of the command that it runs. */
+function scaleTimeouts(request: Ask<unknown>, factor: number): Ask<unknown> {
+  if (factor === 1) return request;
+  const option = limitOptions[request.verb];
+  const args = request.args.map((arg, i) => {
+    const previousArg = request.args[i - 1] ?? '';
+    const isLimit = i === request.limitAt || option?.exec(arg)?.[2] === '=' || option?.exec(previousArg)?.[2] === '';
     return isLimit ? arg.replace(/\d+(?=[sm]?$)/, (limit) => String(Number(limit) * factor)) : arg;
   });
-  return { ...ask, args, seconds: ask.seconds * factor };
+  return { ...request, args, seconds: request.seconds * factor };
 }

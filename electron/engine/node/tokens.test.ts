@@ -3,11 +3,11 @@ import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeToken, requestLine } from './tokens.ts';
 
-it('leaves simple arguments unchanged', () => {
+it('does not escape simple arguments of a request to the node helper', () => {
   expect(requestLine(1, 'paths', ['/etc/hosts', 'a=b,c@d:e+f_g-h.1'])).toBe('1 paths /etc/hosts a=b,c@d:e+f_g-h.1\n');
 });
 
-it('encodes all other characters, so that no shell interprets them', () => {
+it('escapes special characters in octal, so that no shell interprets them', () => {
   expect(encodeToken('')).toBe('%');
   expect(encodeToken('a b\n$(x)')).toBe(String.raw`a\0040b\0012\0044\0050x\0051`);
   fc.assert(
@@ -18,7 +18,7 @@ it('encodes all other characters, so that no shell interprets them', () => {
   );
 });
 
-it('is decoded by printf %b', () => {
+it('an escaped argument is restored by the shell’s printf', () => {
   const text = 'tab\t quote\' "\\n" %s 漢字 \u202e\n\n';
   const { stdout } = spawnSync('sh', ['-c', 'printf "%b" "$1"', 'sh', encodeToken(text)]);
   expect(stdout.toString('utf8')).toBe(text);

@@ -3,21 +3,21 @@ import { okay, type Answer, type Ask, type Payload } from './ask.ts';
 
 // One function for each request that a host can answer. Paths are absolute; digests are `sha256:<hex>`.
 
-/** The time limit of a quick request in seconds, which only a very busy host needs. */
-const QUICK = 60;
-/** The time limit of requests that wait for services or disks. */
-const SLOW = 300;
+/** The timeout of a quick request. Only a very busy host comes near it. */
+const QUICK_SECONDS = 60;
+/** The timeout of requests that wait for services or disks. */
+const SLOW_SECONDS = 300;
 
-function ask<T>(
+function request<T>(
   verb: string,
   args: readonly (string | number)[],
   read: (answer: Answer) => T,
   more: Partial<Pick<Ask<T>, 'seconds' | 'limitAt' | 'payload' | 'long'>> = {},
 ): Ask<T> {
-  return { verb, args: args.map(String), seconds: QUICK, ...more, read };
+  return { verb, args: args.map(String), seconds: QUICK_SECONDS, ...more, read };
 }
-const done = (answer: Answer): void => void okay(answer);
-const linesOf = (answer: Answer): string[] => okay(answer).toString('utf8').split('\n').slice(0, -1);
+const ignoreOutput = (answer: Answer): void => void okay(answer);
+const outputLines = (answer: Answer): string[] => okay(answer).toString('utf8').split('\n').slice(0, -1);
 const octal = (mode: number): string => mode.toString(8).padStart(4, '0');
 const hex = (digest: string): string => digest.replace(/^sha256:/, '');
 /**
@@ -26,7 +26,7 @@ const hex = (digest: string): string => digest.replace(/^sha256:/, '');
  */
 export type Ownership = 'keep' | 'own' | 'secret';
 
-const payloadOf = (content: Buffer): Payload => ({
+const toPayload = (content: Buffer): Payload => ({
   size: content.length,
   async *open() {
     if (content.length > 0) yield await Promise.resolve(content);
@@ -49,10 +49,12 @@ interface Status {
 }
 
 /** The entries at these paths, in order. Links are not followed; `path/.` means the directory that a link leads to. */
-export function paths(wanted: readonly string[]): Ask<PathState[]> {
-  if (wanted.some((path) => !/^\/[^\n]*$/.test(path)))
+export function paths(absolutePaths: readonly string[]): Ask<PathState[]> {
+  if (absolutePaths.some((path) => !/^\/[^\n]*$/.test(path)))
     throw new TypeError('a path that is not absolute or has more than one line');
-  return ask('paths', wanted, (answer) => readPaths(linesOf(answer), wanted.length), { seconds: SLOW });
+  return request('paths', absolutePaths, (answer) => parsePathStates(outputLines(answer), absolutePaths.length), {
+    seconds: SLOW_SECONDS,
+  });
 }
 
 const statLine = z
@@ -65,20 +67,20 @@ const statLine = z
     return { kind: mode >> 12, size: Number(size), status };
   });
 const sumLine = z.string().regex(/^\\?[0-9a-f]{64}\b/);
-const digestOf = (line: string | undefined): string => `sha256:${sumLine.parse(line).replace('\\', '').slice(0, 64)}`;
+const parseDigest = (line: string | undefined): string => `sha256:${sumLine.parse(line).replace('\\', '').slice(0, 64)}`;
 
-function readPaths(lines: readonly string[], count: number): PathState[] {
-  const exists = lines.slice(0, count).map((sign) => z.enum(['+', '-']).parse(sign) === '+');
-  const found = exists.filter(Boolean).length;
-  if (exists.length !== count || lines.length < count + 2 * found) throw new SyntaxError('fewer lines than paths');
+function parsePathStates(lines: readonly string[], count: number): PathState[] {
+  const exists = lines.slice(0, count).map((flag) => z.enum(['+', '-']).parse(flag) === '+');
+  const existingCount = exists.filter(Boolean).length;
+  if (exists.length !== count || lines.length < count + 2 * existingCount) throw new SyntaxError('fewer lines than paths');
   let at = count;
-  let sum = count + 2 * found;
-  return exists.map((there): PathState => {
-    if (!there) return { type: 'missing' };
+  let digestLine = count + 2 * existingCount;
+  return exists.map((isPresent): PathState => {
+    if (!isPresent) return { type: 'missing' };
     const { kind, size, status } = statLine.parse(lines[at]);
     const more = z.string().parse(lines[at + 1]);
     at += 2;
-    if (kind === 0o10) return { type: 'file', size, digest: digestOf(more === '?' ? lines[sum++] : more), ...status };
+    if (kind === 0o10) return { type: 'file', size, digest: parseDigest(more === '?' ? lines[digestLine++] : more), ...status };
     if (kind === 0o12) return { type: 'link', to: more, ...status };
     return { type: kind === 0o4 ? 'directory' : 'other', ...status };
   });
@@ -86,12 +88,14 @@ function readPaths(lines: readonly string[], count: number): PathState[] {
 
 /** A file's content: at most `limit` bytes, starting at byte `from`. Undefined if there is no such file. */
 export const read = (path: string, limit: number, from?: number): Ask<Buffer | undefined> =>
-  ask('read', [path, limit, ...(from === undefined ? [] : [from])], (answer) => (answer.status === 4 ? undefined : okay(answer)));
+  request('read', [path, limit, ...(from === undefined ? [] : [from])], (answer) =>
+    answer.status === 4 ? undefined : okay(answer),
+  );
 
 /** The values of kernel settings, with single spaces between words; undefined for unknown settings. */
 export const sysctls = (keys: readonly string[]): Ask<(string | undefined)[]> =>
-  ask('sysctls', keys.map(sysctlPath), (answer) =>
-    linesOf(answer).map((line) => (line.startsWith('=') ? line.slice(1).trim().replace(/\s+/g, ' ') : undefined)),
+  request('sysctls', keys.map(sysctlPath), (answer) =>
+    outputLines(answer).map((line) => (line.startsWith('=') ? line.slice(1).trim().replace(/\s+/g, ' ') : undefined)),
   );
 
 /**
@@ -99,7 +103,7 @@ export const sysctls = (keys: readonly string[]): Ask<(string | undefined)[]> =>
  * otherwise it is a path already.
  */
 export function sysctlPath(key: string): string {
-  if (!/^[A-Za-z0-9_][A-Za-z0-9_./:@-]*$/.test(key) || key.includes('..')) throw new TypeError(`no kernel setting: ${key}`);
+  if (!/^[A-Za-z0-9_][A-Za-z0-9_./:@-]*$/.test(key) || key.includes('..')) throw new TypeError(`invalid sysctl key: ${key}`);
   const dotted = /^[^./]*\./.test(key);
   return dotted ? key.replace(/[./]/g, (c) => (c === '.' ? '/' : '.')) : key;
 }
@@ -113,7 +117,7 @@ const moduleName = (name: string): string =>
     .parse(name)
     .replaceAll('-', '_');
 export const modules = (names: readonly string[]): Ask<ModuleState[]> =>
-  ask('modules', names.map(moduleName), (answer) => linesOf(answer).map((line) => moduleState.parse(line)));
+  request('modules', names.map(moduleName), (answer) => outputLines(answer).map((line) => moduleState.parse(line)));
 
 /** The state of a systemd unit, in systemd's terms. */
 export interface UnitState {
@@ -130,8 +134,8 @@ export interface UnitState {
 }
 const unitName = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9:_.@-]*\.[a-z]+$/);
 export const units = (names: readonly string[]): Ask<UnitState[]> =>
-  ask('units', z.array(unitName).min(1).parse(names), (answer) => {
-    const lines = linesOf(answer);
+  request('units', z.array(unitName).min(1).parse(names), (answer) => {
+    const lines = outputLines(answer);
     const blocks = lines.slice(names.length).join('\n').split(/\n\n+/);
     return names.map((_, i) => {
       const property = new Map(
@@ -154,15 +158,15 @@ export const units = (names: readonly string[]): Ask<UnitState[]> =>
     });
   });
 
-/** The output of a read-only command. `status` 124 means a timeout, 127 that the program does not exist. */
+/** The output of a read-only command. `status` 124 means a timeout, 127 that the binary does not exist. */
 export interface CommandResult {
   readonly status: number;
   readonly output: string;
   readonly errors: string;
 }
-/** Runs a read-only command, for at most `seconds`; programs are looked up in `nodePath`. */
+/** Runs a read-only command, for at most `seconds`; binaries are looked up in `nodePath`. */
 export const run = (seconds: number, argv: readonly string[]): Ask<CommandResult> =>
-  ask(
+  request(
     'run',
     [seconds, ...argv],
     ({ status, output, errors }) => ({ status, output: output.toString('utf8'), errors: errors.toString('utf8') }),
@@ -170,62 +174,69 @@ export const run = (seconds: number, argv: readonly string[]): Ask<CommandResult
   );
 
 /** Runs a short command that changes the host and may be repeated. It must succeed. */
-export const change = (argv: readonly string[]): Ask<void> => ask('run', [QUICK - 15, ...argv], done, { limitAt: 0 });
+export const change = (argv: readonly string[]): Ask<void> =>
+  request('run', [QUICK_SECONDS - 15, ...argv], ignoreOutput, { limitAt: 0 });
 
 // ---- Files ----
 
 /** Writes a file atomically. With `expect`, only if the existing file has that digest. */
 export const put = (path: string, mode: number, content: Buffer, ownership: Ownership, expect?: string): Ask<void> =>
-  ask('put', [path, octal(mode), content.length, ownership, expect ? hex(expect) : '-'], done, {
-    payload: payloadOf(content),
+  request('put', [path, octal(mode), content.length, ownership, expect ? hex(expect) : '-'], ignoreOutput, {
+    payload: toPayload(content),
   });
 
 /** Creates a directory and its parents, or sets its mode. */
-export const mkdir = (path: string, mode: number): Ask<void> => ask('mkdir', [path, octal(mode)], done);
+export const mkdir = (path: string, mode: number): Ask<void> => request('mkdir', [path, octal(mode)], ignoreOutput);
 
-export const link = (path: string, to: string, ownership: Ownership): Ask<void> => ask('link', [path, to, ownership], done);
+export const link = (path: string, to: string, ownership: Ownership): Ask<void> =>
+  request('link', [path, to, ownership], ignoreOutput);
 
 /** Removes a file, or a directory below Barque's own state directory. */
-export const remove = (path: string, ownership: Ownership): Ask<void> => ask('remove', [path, ownership], done);
+export const remove = (path: string, ownership: Ownership): Ask<void> => request('remove', [path, ownership], ignoreOutput);
 
-/** A file in a store of the host. Without `store`, the directory, it is the usual one. */
-const inStore = (digest: string, store: string | undefined): string => (store === undefined ? '' : `${store}/`) + hex(digest);
+/** The helper's argument for a blob in the directory `store`, or in the default blob store. */
+const blobArgument = (digest: string, store: string | undefined): string =>
+  (store === undefined ? '' : `${store}/`) + hex(digest);
 
-/** Sends a file to a store of the host, which decompresses it and checks its digest. */
+/** Sends a file to a blob store of the host, which decompresses it and checks its digest. */
 export const blob = (installed: string, compression: 'none' | 'gzip', payload: Payload, store?: string): Ask<void> =>
-  ask('blob', [payload.size, compression, inStore(installed, store)], done, { payload, seconds: SLOW, long: true });
-
-/** Decompresses a file in the host's usual store into another one. */
-export const unpack = (stored: string, compression: 'none' | 'gzip', installed: string, store?: string): Ask<void> =>
-  ask('blob', [0, compression, inStore(installed, store), hex(stored)], done, {
-    payload: payloadOf(Buffer.alloc(0)),
-    seconds: SLOW,
+  request('blob', [payload.size, compression, blobArgument(installed, store)], ignoreOutput, {
+    payload,
+    seconds: SLOW_SECONDS,
+    long: true,
   });
 
-/** Installs a file from a store of the host, as a program unless `mode` is given. */
+/** Decompresses a blob of the host's default store into a new blob. */
+export const unpack = (stored: string, compression: 'none' | 'gzip', installed: string, store?: string): Ask<void> =>
+  request('blob', [0, compression, blobArgument(installed, store), hex(stored)], ignoreOutput, {
+    payload: toPayload(Buffer.alloc(0)),
+    seconds: SLOW_SECONDS,
+  });
+
+/** Installs a file from a blob store of the host, as an executable unless `mode` is given. */
 export const install = (path: string, installed: string, ownership: Ownership, mode = 0o755, store?: string): Ask<void> =>
-  ask('install', [path, inStore(installed, store), ownership, octal(mode)], done, { seconds: SLOW });
+  request('install', [path, blobArgument(installed, store), ownership, octal(mode)], ignoreOutput, { seconds: SLOW_SECONDS });
 
 /** Renames a file or directory within its file system, atomically. Nothing may exist at the new path. */
-export const move = (from: string, to: string): Ask<void> => ask('move', [from, to], done, { seconds: SLOW });
+export const move = (from: string, to: string): Ask<void> => request('move', [from, to], ignoreOutput, { seconds: SLOW_SECONDS });
 
 // ---- The system ----
 
-export const sysctl = (key: string, value: string): Ask<void> => ask('sysctl', [sysctlPath(key), value], done);
-/** Records the present values of kernel settings, if they were never recorded before. */
-export const note = (keys: readonly string[]): Ask<void> => ask('note', keys.map(sysctlPath), done);
-export const modprobe = (name: string): Ask<void> => ask('modprobe', [moduleName(name)], done);
-export const swapoff = (): Ask<void> => ask('swapoff', [], done, { seconds: SLOW });
-export const hostname = (name: string): Ask<void> => ask('hostname', [name], done);
+export const sysctl = (key: string, value: string): Ask<void> => request('sysctl', [sysctlPath(key), value], ignoreOutput);
+/** Records the current values of kernel settings, if they were never recorded before. */
+export const note = (keys: readonly string[]): Ask<void> => request('note', keys.map(sysctlPath), ignoreOutput);
+export const modprobe = (name: string): Ask<void> => request('modprobe', [moduleName(name)], ignoreOutput);
+export const swapoff = (): Ask<void> => request('swapoff', [], ignoreOutput, { seconds: SLOW_SECONDS });
+export const hostname = (name: string): Ask<void> => request('hostname', [name], ignoreOutput);
 
 /** Enables a unit. With `start` it is also (re)started and the stamp saved, without waiting until it is active or has failed. */
 export const service = (unit: string, action: 'start' | 'enable', stamp: string): Ask<void> =>
-  ask('service', [unitName.parse(unit), action, stamp], done, { seconds: SLOW, long: true });
+  request('service', [unitName.parse(unit), action, stamp], ignoreOutput, { seconds: SLOW_SECONDS, long: true });
 
 /** Stops a unit; it will start again with the host. */
 export const stopService = (unit: string): Ask<void> =>
-  ask('service', [unitName.parse(unit), 'stop'], done, { seconds: SLOW, long: true });
+  request('service', [unitName.parse(unit), 'stop'], ignoreOutput, { seconds: SLOW_SECONDS, long: true });
 
 /** Stops and disables a unit, and removes its file. */
 export const removeService = (unit: string): Ask<void> =>
-  ask('service', [unitName.parse(unit), 'remove'], done, { seconds: SLOW, long: true });
+  request('service', [unitName.parse(unit), 'remove'], ignoreOutput, { seconds: SLOW_SECONDS, long: true });

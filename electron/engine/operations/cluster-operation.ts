@@ -28,10 +28,9 @@ import { forgetNodes, savedMaterial } from '../cluster/material/cluster-material
 import { nodeTrust } from '../cluster/material/node-trust.ts';
 import { run } from '../node/verbs.ts';
 import { forgetHostKey } from '../ssh/host-keys.ts';
-import { dropRows } from '../workspace/drop-rows.ts';
 import { endedRecord, readRecord } from '../workspace/record.ts';
 import { changesOf, contextsOf, type Deployment, type DeploymentOptions, diffPlan } from './deployment.ts';
-import { saveUpgraded } from '../workspace/save-applied.ts';
+import { dropRows, saveUpgraded } from '../workspace/save-applied.ts';
 import { handOverKubeconfig } from './hand-over.ts';
 import { findCluster, reachableSpec } from './existing-cluster.ts';
 import { fingerprintOf, keyOnMasters } from '../cluster/material/encryption-key.ts';

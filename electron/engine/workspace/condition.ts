@@ -11,28 +11,28 @@ export async function conditionOf(workspace: Workspace): Promise<ClusterConditio
   if (await endedRecord(workspace)) return { kind: 'deleted' };
   const shutdown = await latestShutdown(workspace);
   if (shutdown) return { kind: 'shut-down', at: shutdown.at };
-  for await (const { run, order, outcome } of requestsOf(workspace)) {
-    const { installsBundle, leaves } = operationOf(order);
+  for await (const { run, order: request, outcome } of requestsOf(workspace)) {
+    const { installsBundle, leaves: conditionAfter } = operationOf(request);
     if (outcome === 'success' && installsBundle) return undefined;
-    if (leaves === undefined) continue;
+    if (conditionAfter === undefined) continue;
     const record = await readRecord(workspace.dir);
     const joining = record ? joiningIn(specIn(await workspace.readSpec()), record) : [];
-    const condition = leaves(order, { hasChangedHosts: await hasChangedHosts(workspace, run), joining });
+    const condition = conditionAfter(request, { hasChangedHosts: await hasChangedHosts(workspace, run), joining });
     if (condition) return condition;
   }
   return undefined;
 }
 
-/** The shutdown after which the cluster was not seen to work. */
+/** The latest shutdown, unless the cluster was observed running after it. */
 async function latestShutdown(workspace: Workspace): Promise<{ readonly run: string; readonly at: number } | undefined> {
-  for await (const { run, order, outcome, at } of requestsOf(workspace)) {
-    if (outcome !== 'success' || operationOf(order).readOnly) continue;
-    return operationOf(order).shutsDown && !(await isStartedAgain(workspace, run)) ? { run, at } : undefined;
+  for await (const { run, order: request, outcome, at } of requestsOf(workspace)) {
+    if (outcome !== 'success' || operationOf(request).readOnly) continue;
+    return operationOf(request).shutsDown && !(await isStartedAgain(workspace, run)) ? { run, at } : undefined;
   }
   return undefined;
 }
 
-/** A cluster starts with its hosts, without any run. Its next outage must not be taken for the shutdown. */
+/** Records that a cluster runs again. It starts when its hosts boot, without a run, and its next outage must not be reported as the shutdown. */
 export async function noteStarted(workspace: Workspace): Promise<void> {
   const shutdown = await latestShutdown(workspace);
   if (shutdown) await markStartedAgain(workspace, shutdown.run);

@@ -5,12 +5,12 @@ import { readOwnJson } from '../util/own-file.ts';
 
 const fileOf = (dir: string) => join(dir, 'connections.json');
 
-/** What the nodes reached of each other before they were added, oldest first. @throws {ProblemError} `workspace.*` */
+/** The results of the connectivity checks before nodes were added, oldest first. @throws {ProblemError} `workspace.*` */
 export const readConnectivityChecks = async (dir: string): Promise<SavedConnectivityCheck[]> =>
   (await readOwnJson(fileOf(dir), savedConnectivityChecks)) ?? [];
 
-/** Adds one. If all its nodes are new, earlier ones are of another cluster and are dropped. */
-export async function saveConnectivityCheck(dir: string, found: SavedConnectivityCheck): Promise<void> {
-  const earlier = found.nodes.every(({ state }) => state === 'new') ? [] : await readConnectivityChecks(dir);
-  await writeDurably(fileOf(dir), `${JSON.stringify([...earlier, found])}\n`, 0o600);
+/** Appends a result. If all its nodes are new, earlier results belong to another cluster and are dropped. */
+export async function saveConnectivityCheck(dir: string, check: SavedConnectivityCheck): Promise<void> {
+  const earlier = check.nodes.every(({ state }) => state === 'new') ? [] : await readConnectivityChecks(dir);
+  await writeDurably(fileOf(dir), `${JSON.stringify([...earlier, check])}\n`, 0o600);
 }

@@ -3,19 +3,19 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { knownOf } from '../../../shared/model/file-versions.ts';
 
-test('a version is newer if it is above the newest known one of the same schema', () => {
+test('a stored file counts as too new only if its schema version is above the latest known one', () => {
   expect(knownOf('barque-run/v5')).toBe('barque-run/v4');
   for (const schema of ['barque-run/v2', 'barque-run/v1', 'barque-other/v9', 'barque-run', 'constructor/v9', '']) {
     expect(knownOf(schema)).toBeUndefined();
   }
 });
 
-test('every schema in the source code is known, and none is newer', async () => {
+test('the table of file versions covers every schema version in the source code', async () => {
   const root = join(import.meta.dirname, '../../..');
   const files = (
     await Promise.all(
-      ['shared', 'electron'].map(async (room) =>
-        (await readdir(join(root, room), { recursive: true })).map((name) => join(root, room, name)),
+      ['shared', 'electron'].map(async (folder) =>
+        (await readdir(join(root, folder), { recursive: true })).map((name) => join(root, folder, name)),
       ),
     )
   )

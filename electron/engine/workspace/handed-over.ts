@@ -9,7 +9,7 @@ const handedOver = z.strictObject({
   at: z.string(),
   /** `user@machine`. */
   by: z.string(),
-  /** Whether the cluster was finished at that time; its runs are not in the copy. */
+  /** Whether the cluster was fully deployed at that time. The copy has no runs that would show it. */
   stood: z.boolean(),
 });
 /** Marks a workspace as a copy that was handed over. */
@@ -20,6 +20,5 @@ const fileOf = (dir: string) => join(dir, 'handed-over.json');
 /** Undefined if the workspace is not a copy. @throws {ProblemError} `workspace.broken` */
 export const readHandedOver = (dir: string): Promise<HandedOver | undefined> => readOwnJson(fileOf(dir), handedOver);
 
-/** Writes the mark. */
-export const markHandedOver = (dir: string, mark: HandedOver): Promise<void> =>
-  writeDurably(fileOf(dir), `${JSON.stringify({ schema: 'barque-handed-over/v1', ...mark }, undefined, 2)}\n`, 0o600);
+export const markHandedOver = (dir: string, marker: HandedOver): Promise<void> =>
+  writeDurably(fileOf(dir), `${JSON.stringify({ schema: 'barque-handed-over/v1', ...marker }, undefined, 2)}\n`, 0o600);

@@ -34,31 +34,31 @@ const by = 'ops@bastion';
 
 let root = '';
 let dir = '';
-/** Every file of a workspace that has everything, by its path in it. */
+/** Every file of a fully populated workspace, by relative path. */
 const files = new Map<string, Buffer>();
 
 beforeAll(async () => {
   root = mkdtempSync(join(tmpdir(), 'barque-hostile-'));
   dir = join(root, 'demo.barque');
   const text = yaml({ ...spec });
-  const made = await createWorkspace(dir, 'demo', { spec: text, draft: emptyDraft('demo') }, { cost });
-  await made.vault.set('pki.kubernetes-ca.key', 'key of demo');
+  const created = await createWorkspace(dir, 'demo', { spec: text, draft: emptyDraft('demo') }, { cost });
+  await created.vault.set('pki.kubernetes-ca.key', 'key of demo');
   await saveRecord(dir, recordFor(spec));
   await saveSeenHosts(dir, [{ host: 'm1', address: 'demo', facts: factsOf('m1', '10.0.0.11') }], new Set(['m1']));
-  const run = await made.newRun();
-  await saveRunRequest(made, run, { operation: 'deploy', by, spec: text, bundle: '/demo', accepted: [], skipped: [] });
-  const journal = await openJournal(made.journalOf(run), (line) => line);
+  const run = await created.newRun();
+  await saveRunRequest(created, run, { operation: 'deploy', by, spec: text, bundle: '/demo', accepted: [], skipped: [] });
+  const journal = await openJournal(created.journalOf(run), (line) => line);
   journal.append({ at: 1, type: 'run-started', run, cluster: 'demo', steps: [] });
   journal.append({ at: 2, type: 'run-finished', outcome: 'success', problems: [] });
   await journal.close();
   const name = nameAt(new Date(0));
   await makeOwnDirectory(dir, join(dir, 'backups', name));
   const { version, revision } = memberOf('m1', ['m1']);
-  await saveBackupMetadata(made, {
+  await saveBackupMetadata(created, {
     ...{ schema: 'barque-backup/v1', name, cluster: clusterUid, host: 'demo', etcd: { version, revision } },
     ...{ snapshot: { digest: `sha256:${'0'.repeat(64)}`, size: 1 }, record: recordFor(spec) },
   });
-  await (await openHostKeys(made.knownHosts)).pin('[10.0.0.11]:22', 'ssh-ed25519', 'AAAA');
+  await (await openHostKeys(created.knownHosts)).pin('[10.0.0.11]:22', 'ssh-ed25519', 'AAAA');
   await makeOwnDirectory(dir, join(dir, 'exports', 'hosts', 'm1', 'etc'));
   for (const path of ['exports/hosts/m1/etc/hosts', 'exports/admin.conf', 'pki/join.m1.crt'])
     writeFileSync(join(dir, path), 'client-key-data of demo', { mode: 0o600 });
@@ -70,7 +70,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(root, { recursive: true }));
 
-/** Everything that is read from a workspace, with what came of it. */
+/** Calls every reader of a workspace, and returns the outcomes. */
 async function readAll(): Promise<PromiseSettledResult<unknown>[]> {
   const opened = await Promise.allSettled([openWorkspace(dir, { cost })]);
   const [first] = opened;
@@ -105,52 +105,52 @@ const scalars = fc.constantFrom(
   '\0',
   '\u001b[2J',
 );
-type FaultInjector =
+type Fault =
   | { readonly how: 'link' | 'dangling' | 'directory' | 'linked-directory' | 'gone' }
-  | { readonly content: (of: Buffer) => Buffer };
-const harm: fc.Arbitrary<FaultInjector> = fc.oneof(
-  fc.constantFrom<FaultInjector>(
+  | { readonly content: (original: Buffer) => Buffer };
+const faults: fc.Arbitrary<Fault> = fc.oneof(
+  fc.constantFrom<Fault>(
     { how: 'link' },
     { how: 'dangling' },
     { how: 'directory' },
     { how: 'linked-directory' },
     { how: 'gone' },
   ),
-  scalars.map((text): FaultInjector => ({ content: () => Buffer.from(text) })),
-  fc.uint8Array({ maxLength: 300 }).map((bytes): FaultInjector => ({ content: () => Buffer.from(bytes) })),
+  scalars.map((text): Fault => ({ content: () => Buffer.from(text) })),
+  fc.uint8Array({ maxLength: 300 }).map((bytes): Fault => ({ content: () => Buffer.from(bytes) })),
   fc
     .double({ min: 0, max: 1, noNaN: true })
-    .map((part): FaultInjector => ({ content: (of) => of.subarray(0, Math.floor(part * of.length)) })),
-  fc.tuple(fc.nat(), fc.nat(255)).map(([at, byte]): FaultInjector => ({
-    content: (of) => {
-      const changed = Buffer.from(of);
-      changed[at % Math.max(1, of.length)] = byte;
+    .map((part): Fault => ({ content: (original) => original.subarray(0, Math.floor(part * original.length)) })),
+  fc.tuple(fc.nat(), fc.nat(255)).map(([at, byte]): Fault => ({
+    content: (original) => {
+      const changed = Buffer.from(original);
+      changed[at % Math.max(1, original.length)] = byte;
       return changed;
     },
   })),
   // another file of the same workspace in its place
-  fc.nat().map((other): FaultInjector => ({ content: () => [...files.values()][other % files.size] ?? Buffer.alloc(0) })),
+  fc.nat().map((other): Fault => ({ content: () => [...files.values()][other % files.size] ?? Buffer.alloc(0) })),
 );
 
-/** Somebody else's file, which reads like the original but for a word. */
-const elsewhere = (of: Buffer) => Buffer.from(of.toString('latin1').replaceAll('demo', 'evil'), 'latin1');
+/** A file outside the workspace, which differs from the original by one word. */
+const foreignCopy = (original: Buffer) => Buffer.from(original.toString('latin1').replaceAll('demo', 'evil'), 'latin1');
 
-/** Harms a file; returns how to undo that. */
-function inflict(name: string, how: FaultInjector): () => void {
+/** Corrupts or replaces a file; returns a function that restores it. */
+function injectFault(name: string, fault: Fault): () => void {
   const path = join(dir, name);
   const [content, outside] = [files.get(name) ?? Buffer.alloc(0), join(root, 'outside')];
   const restore = () => {
     rmSync(path, { recursive: true, force: true });
     writeFileSync(path, content, { mode: 0o600 });
   };
-  if ('content' in how) {
-    writeFileSync(path, how.content(content));
+  if ('content' in fault) {
+    writeFileSync(path, fault.content(content));
     return restore;
   }
-  if (how.how === 'linked-directory') {
+  if (fault.how === 'linked-directory') {
     renameSync(dirname(path), `${dirname(path)}.kept`);
     mkdirSync(outside, { mode: 0o700 });
-    writeFileSync(join(outside, name.slice(name.lastIndexOf('/') + 1)), elsewhere(content), { mode: 0o600 });
+    writeFileSync(join(outside, name.slice(name.lastIndexOf('/') + 1)), foreignCopy(content), { mode: 0o600 });
     symlinkSync(outside, dirname(path));
     return () => {
       rmSync(dirname(path));
@@ -159,10 +159,10 @@ function inflict(name: string, how: FaultInjector): () => void {
     };
   }
   rmSync(path);
-  if (how.how === 'directory') mkdirSync(path);
-  if (how.how === 'dangling') symlinkSync(join(root, 'nowhere'), path);
-  if (how.how === 'link') {
-    writeFileSync(outside, elsewhere(content), { mode: 0o600 });
+  if (fault.how === 'directory') mkdirSync(path);
+  if (fault.how === 'dangling') symlinkSync(join(root, 'nowhere'), path);
+  if (fault.how === 'link') {
+    writeFileSync(outside, foreignCopy(content), { mode: 0o600 });
     symlinkSync(outside, path);
   }
   return () => {
@@ -171,22 +171,22 @@ function inflict(name: string, how: FaultInjector): () => void {
   };
 }
 
-describe('a workspace from somebody else', () => {
+describe('an untrusted workspace with corrupt files or symlinks', () => {
   it(
-    'is read or refused with a reason, and nothing is read that lies elsewhere',
+    'is read or refused with a reason, and no file outside of it is read',
     async () => {
-      const sound = await readAll();
-      expect(sound.filter(({ status }) => status === 'rejected')).toEqual([]);
+      const intact = await readAll();
+      expect(intact.filter(({ status }) => status === 'rejected')).toEqual([]);
       await fc.assert(
-        fc.asyncProperty(fc.nat(files.size - 1), harm, async (at, how) => {
+        fc.asyncProperty(fc.nat(files.size - 1), faults, async (at, fault) => {
           const name = [...files.keys()][at] ?? '';
           // the directory of the workspace itself may be behind a link
-          if ('how' in how && how.how === 'linked-directory' && !name.includes('/')) return;
-          const undo = inflict(name, how);
+          if ('how' in fault && fault.how === 'linked-directory' && !name.includes('/')) return;
+          const undo = injectFault(name, fault);
           try {
             for (const result of await readAll()) {
               if (result.status === 'rejected') expect(result.reason, name).toBeInstanceOf(ProblemError);
-              else if ('how' in how) expect(JSON.stringify([result.value]), name).not.toContain('evil');
+              else if ('how' in fault) expect(JSON.stringify([result.value]), name).not.toContain('evil');
             }
           } finally {
             undo();
@@ -198,17 +198,17 @@ describe('a workspace from somebody else', () => {
     300 * hostileCases.numRuns,
   );
 
-  it('has nothing copied or erased that lies elsewhere', async () => {
-    const links = fc.constantFrom<FaultInjector>({ how: 'link' }, { how: 'linked-directory' });
+  it('cannot make a handover or a key erasure touch files outside of it', async () => {
+    const links = fc.constantFrom<Fault>({ how: 'link' }, { how: 'linked-directory' });
     await fc.assert(
-      fc.asyncProperty(fc.nat(files.size - 1), links, async (at, how) => {
+      fc.asyncProperty(fc.nat(files.size - 1), links, async (at, fault) => {
         const name = [...files.keys()][at] ?? '';
-        if ('how' in how && how.how === 'linked-directory' && !name.includes('/')) return;
-        const undo = inflict(name, how);
+        if ('how' in fault && fault.how === 'linked-directory' && !name.includes('/')) return;
+        const undo = injectFault(name, fault);
         const copy = join(root, 'copy');
         const outside = () => {
           const path = join(root, 'outside');
-          return ('how' in how && how.how === 'link' ? [''] : readdirSync(path)).map((one) =>
+          return ('how' in fault && fault.how === 'link' ? [''] : readdirSync(path)).map((one) =>
             readFileSync(join(path, one), 'latin1'),
           );
         };
@@ -216,8 +216,8 @@ describe('a workspace from somebody else', () => {
         try {
           const [opened] = await Promise.allSettled([openWorkspace(dir, { cost })]);
           if (opened.status === 'rejected') return;
-          const given = { to: copy, passphrase: 'their words', by };
-          const done = await Promise.allSettled([handOverVault(opened.value, given, signal, { cost })]);
+          const options = { to: copy, passphrase: 'their words', by };
+          const done = await Promise.allSettled([handOverVault(opened.value, options, signal, { cost })]);
           done.push(
             ...(await Promise.allSettled([forgetKeys(opened.value, { confirmed: 'demo', by })])).map((one) => one as never),
           );

@@ -12,14 +12,14 @@ const schema = 'barque-health/v1';
 const stored = z.strictObject({ schema: z.literal(schema), check: lastCheck });
 const fileOf = ({ dir }: Workspace): string => join(dir, 'health.json');
 
-/** How long the same result is not written again, in ms: the window checks every few seconds. */
-const rewriteAfter = 5 * 60_000;
+/** How long the same result is not written again, in ms: the UI polls every few seconds. */
+const rewriteAfterMs = 5 * 60_000;
 
-/** The file only spares a check, so a damaged one is the same as none. */
+/** The file is only a cache, so a damaged one is ignored. */
 const read = async (workspace: Workspace): Promise<LastCheck | undefined> =>
   (await readOwnJson(fileOf(workspace), stored).catch(() => undefined))?.check;
 
-/** Whether a run has done anything since then. A run that was killed has no end, so its journal's time is used. */
+/** Whether a run has done anything since the time `at`. A run that was killed has no end, so its journal's time is used. */
 async function hasRunSince(workspace: Workspace, at: number): Promise<boolean> {
   for (const run of (await workspace.runs()).toReversed()) {
     const journal = await stat(workspace.journalOf(run)).catch(() => undefined);
@@ -41,7 +41,7 @@ export async function saveLastCheck(workspace: Workspace, status: ClusterStatus)
   try {
     const before = await read(workspace);
     const isSame = before && isDeepStrictEqual({ ...before, at: check.at }, check);
-    if (isSame && Math.abs(check.at - before.at) < rewriteAfter && !(await hasRunSince(workspace, before.at))) return;
+    if (isSame && Math.abs(check.at - before.at) < rewriteAfterMs && !(await hasRunSince(workspace, before.at))) return;
     await writeDurably(fileOf(workspace), `${JSON.stringify({ schema, check })}\n`, 0o600);
   } catch {
     // the list then shows the earlier result, with its time

@@ -15,36 +15,36 @@ beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-lease-'));
 });
 afterEach(async () => {
-  await Promise.all(children.splice(0).map(killed));
+  await Promise.all(children.splice(0).map(kill));
   await rm(dir, { recursive: true });
 });
 
-async function killed(child: ChildProcess): Promise<void> {
+async function kill(child: ChildProcess): Promise<void> {
   if (child.exitCode !== null || child.signalCode !== null) return;
-  const gone = once(child, 'exit');
+  const exited = once(child, 'exit');
   child.kill('SIGKILL');
-  await gone;
+  await exited;
 }
 
 /** A separate Node process that takes the lease, prints `held` or the problem's code, and does `then`. */
-async function contender(then: string): Promise<{ child: ChildProcess; said: string }> {
+async function contender(then: string): Promise<{ child: ChildProcess; output: string }> {
   const source = `
     import { takeLease } from ${JSON.stringify(new URL('./lease.ts', import.meta.url).href)};
-    const said = await takeLease(${JSON.stringify(dir)}, 'run-of-child').then(() => 'held', (e) => e.problems[0].code);
-    process.stdout.write(said);
+    const output = await takeLease(${JSON.stringify(dir)}, 'run-of-child').then(() => 'held', (e) => e.problems[0].code);
+    process.stdout.write(output);
     ${then}`;
   const child = spawn(process.execPath, ['--import', 'tsx', '--input-type=module', '-e', source], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
   children.push(child);
-  const said: unknown[] = await once(child.stdout, 'data');
-  return { child, said: String(said[0]) };
+  const output: unknown[] = await once(child.stdout, 'data');
+  return { child, output: String(output[0]) };
 }
-const stay = 'setInterval(() => {}, 1 << 30);';
+const keepAlive = 'setInterval(() => {}, 1 << 30);';
 const heldParams = (error: unknown) => (error instanceof ProblemError ? error.problems[0].params : error);
 
-describe('a lease', () => {
-  it('can be held once, and others are told who has it', async () => {
+describe('the lease of a workspace', () => {
+  it('is exclusive, and the error for other callers names the holder', async () => {
     const lease = await takeLease(dir, '20260131-093005-123-9f86d081');
     expect((await stat(join(dir, 'lease.json'))).mode & 0o777).toBe(0o600);
     expect(await takeLease(dir, 'other').catch(heldParams)).toEqual({
@@ -62,21 +62,21 @@ describe('a lease', () => {
   });
 
   it('stays with its holder while that process exists, even if it is suspended', async () => {
-    const { child, said } = await contender(stay);
-    expect(said).toBe('held');
+    const { child, output } = await contender(keepAlive);
+    expect(output).toBe('held');
     expect(await takeLease(dir, 'mine').catch(heldParams)).toMatchObject({ pid: child.pid, run: 'run-of-child' });
   });
 
   it('is taken over from a killed holder', async () => {
-    const { child } = await contender(stay);
-    await killed(child);
+    const { child } = await contender(keepAlive);
+    await kill(child);
     expect(await readdir(dir)).toEqual(['lease.json']);
     const lease = await takeLease(dir, 'mine');
     expect(await readdir(dir)).toEqual(['lease.json']);
     await lease.release();
   });
 
-  it('is returned when its process exits', async () => {
+  it('is released when its process exits', async () => {
     const { child } = await contender('process.exit(3);');
     if (child.exitCode === null) await once(child, 'exit');
     expect(child.exitCode).toBe(3);
@@ -84,13 +84,18 @@ describe('a lease', () => {
   });
 
   it('goes to exactly one of several processes that find a dead holder', async () => {
-    await killed((await contender(stay)).child);
-    const contenders = await Promise.all([1, 2, 3, 4].map(() => contender(stay)));
-    expect(contenders.map(({ said }) => said).toSorted()).toEqual(['held', 'workspace.held', 'workspace.held', 'workspace.held']);
+    await kill((await contender(keepAlive)).child);
+    const contenders = await Promise.all([1, 2, 3, 4].map(() => contender(keepAlive)));
+    expect(contenders.map(({ output }) => output).toSorted()).toEqual([
+      'held',
+      'workspace.held',
+      'workspace.held',
+      'workspace.held',
+    ]);
   });
 
   it('goes to exactly one of many simultaneous attempts in one process, with or without a dead holder', async () => {
-    await killed((await contender(stay)).child);
+    await kill((await contender(keepAlive)).child);
     const path = join(dir, 'lease.json');
     for (const purpose of ['dead', 'free']) {
       const attempts = await Promise.all(Array.from({ length: 30 }, () => tryLock(path, purpose)));

@@ -6,7 +6,7 @@ import { heldBy, type LockHolder, tryLock } from '../util/lock-file.ts';
 /** The exclusive right to work with a workspace, held by one process at a time. */
 export interface Lease {
   readonly holder: LockHolder;
-  /** Returns the lease; this also happens when the process exits. */
+  /** Releases the lease; this also happens when the process exits. */
   release(): Promise<void>;
 }
 
@@ -18,7 +18,7 @@ export interface Lease {
 export async function takeLease(dir: string, run: string): Promise<Lease> {
   const path = join(dir, 'lease.json');
   const attempt = await tryLock(path, run);
-  if ('heldBy' in attempt) throw held(path, attempt.heldBy);
+  if ('heldBy' in attempt) throw heldError(path, attempt.heldBy);
   const { lock } = attempt;
   const atExit = () => {
     lock.releaseNow();
@@ -33,11 +33,11 @@ export async function takeLease(dir: string, run: string): Promise<Lease> {
   };
 }
 
-/** That another process works with a workspace. */
-const held = (path: string, { process: { pid, machine }, user, since, purpose }: LockHolder): ProblemError =>
+/** The error for a workspace that another process has locked. */
+const heldError = (path: string, { process: { pid, machine }, user, since, purpose }: LockHolder): ProblemError =>
   new ProblemError(problem('workspace.held', { path, pid, machine, user, since, run: purpose }));
 
-/** Whether a process works on this run, whichever it is. A damaged lease counts as none. */
+/** Whether any process is executing this run. A damaged lease counts as none. */
 export async function isInProgress(dir: string, run: string): Promise<boolean> {
   const holder = await heldBy(join(dir, 'lease.json')).catch(() => undefined);
   // whether a process on another machine still works cannot be known here
@@ -53,5 +53,5 @@ export async function refuseHeld(dir: string, by: 'anybody' | 'others' = 'anybod
   const holder = await heldBy(path);
   if (holder === undefined) return;
   const isOurs = holder.process.pid === process.pid && holder.process.machine === hostname();
-  if (by === 'anybody' || !isOurs) throw held(path, holder);
+  if (by === 'anybody' || !isOurs) throw heldError(path, holder);
 }

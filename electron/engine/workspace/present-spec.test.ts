@@ -7,15 +7,15 @@ import { specIn } from './spec-text.ts';
 
 const applied = fixture();
 const text = yaml(applied);
-const present = (draft: ReturnType<typeof draftOf> | undefined) =>
+const currentSpecWith = (draft: ReturnType<typeof draftOf> | undefined) =>
   presentSpec({ readSpec: () => Promise.resolve(text), readDraft: () => Promise.resolve(draft) });
 
-test('hosts are reached with the login that was typed last, and nothing else of the draft counts', async () => {
+test('the current spec takes the SSH login from the draft, and ignores the draft’s other changes', async () => {
   const draft = draftOf(applied);
-  expect(await present(undefined)).toBe(text);
-  expect(await present(draft)).toBe(text);
+  expect(await currentSpecWith(undefined)).toBe(text);
+  expect(await currentSpecWith(draft)).toBe(text);
   const changed = { ...draft, access: { ...draft.access, user: 'deploy' }, nodes: draft.nodes.slice(0, -1) };
-  const spec = specIn(await present(changed));
+  const spec = specIn(await currentSpecWith(changed));
   expect([spec.access.user, spec.nodes.length]).toEqual(['deploy', applied.nodes.length]);
-  expect(await present({ ...changed, network: { ...draft.network, podSubnet: 'half typ' } })).toBe(text);
+  expect(await currentSpecWith({ ...changed, network: { ...draft.network, podSubnet: 'half typ' } })).toBe(text);
 });

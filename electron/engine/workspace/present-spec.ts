@@ -7,25 +7,25 @@ import { specIn } from './spec-text.ts';
 import type { Workspace } from './workspace.ts';
 
 /**
- * The text of the spec that was applied last, with the logins and addresses that were typed in the window since: those only say how hosts are
- * reached, so nobody deploys because of them.
- * @param also names of rows that are only in the draft, and are needed too
+ * The text of the spec that was applied last, with the logins and addresses that were edited in the UI since. These only affect how hosts are
+ * reached, so they take effect without an apply.
+ * @param extraNodes names of nodes that are only in the draft, and are needed too
  * @throws {ProblemError} `workspace.broken`, `spec.*`
  */
 export async function presentSpec(
   workspace: Pick<Workspace, 'readSpec' | 'readDraft'>,
-  also: readonly string[] = [],
+  extraNodes: readonly string[] = [],
 ): Promise<string> {
   const text = await workspace.readSpec();
   const draft = await workspace.readDraft();
-  const typed = draft && specOf(draft);
-  if (typed === undefined || 'problems' in typed) return text;
+  const drafted = draft && specOf(draft);
+  if (drafted === undefined || 'problems' in drafted) return text;
   const applied = specIn(text);
-  const present = withAccessOf(applied, typed.spec, also);
-  return isDeepStrictEqual(waysIn(present), waysIn(applied)) ? text : yaml(present);
+  const current = withAccessOf(applied, drafted.spec, extraNodes);
+  return isDeepStrictEqual(accessSettings(current), accessSettings(applied)) ? text : yaml(current);
 }
 
-const waysIn = ({ access, nodes }: ClusterSpec) => [
+const accessSettings = ({ access, nodes }: ClusterSpec) => [
   access,
   ...nodes.map(({ address, port, access: own }) => [address, port, own]),
 ];

@@ -7,7 +7,7 @@ import type { Workspace } from './workspace.ts';
 
 const fileOf = (dir: string) => join(dir, 'cluster-record.json');
 /** The file that earlier versions wrote when the first step began. */
-const earlierFile = (dir: string) => join(dir, 'applied.json');
+const legacyFile = (dir: string) => join(dir, 'applied.json');
 
 /** The workspace's record of its cluster; undefined before the first apply, and for clusters of earlier versions. */
 export const readRecord = (dir: string): Promise<ClusterRecord | undefined> => readOwnJson(fileOf(dir), clusterRecord);
@@ -18,21 +18,22 @@ export const recordText = (record: ClusterRecord): string =>
 export const saveRecord = (dir: string, record: ClusterRecord): Promise<void> =>
   writeDurably(fileOf(dir), recordText(record), 0o600);
 
-const formerFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'record-before.json');
+const previousRecordFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'record-before.json');
 
-/** Stores the present record beside a run that will change it. */
+/** Stores the current record beside a run that will change it. */
 export async function saveFormerRecord(workspace: Workspace, run: string): Promise<void> {
-  const present = await readRecord(workspace.dir);
-  if (present) await writeDurably(formerFile(workspace, run), `${JSON.stringify(present)}\n`, 0o600);
+  const current = await readRecord(workspace.dir);
+  if (current) await writeDurably(previousRecordFile(workspace, run), `${JSON.stringify(current)}\n`, 0o600);
 }
 
 /** Whether a run on an existing cluster got as far as its first change. */
-export const hasChangedHosts = (workspace: Workspace, run: string): Promise<boolean> => exists(formerFile(workspace, run));
+export const hasChangedHosts = (workspace: Workspace, run: string): Promise<boolean> =>
+  exists(previousRecordFile(workspace, run));
 
-/** The record as it was at a time, in the form of a run's id: that which the first run since then has found. */
+/** The record as it was at `time`, which has the format of a run's id. It is the copy that the first later run saved. */
 export async function recordAt(workspace: Workspace, time: string): Promise<ClusterRecord | undefined> {
   for (const run of await workspace.runs()) {
-    const found = run > time ? await readOwnJson(formerFile(workspace, run), clusterRecord) : undefined;
+    const found = run > time ? await readOwnJson(previousRecordFile(workspace, run), clusterRecord) : undefined;
     if (found) return found;
   }
   return readRecord(workspace.dir);
@@ -40,7 +41,7 @@ export async function recordAt(workspace: Workspace, time: string): Promise<Clus
 
 const syncedFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'synced');
 
-/** Notes, in the directory of a new run, that the workspace took over changes of another copy. */
+/** Writes a marker into the directory of a new run: the workspace was synced with changes from another copy. */
 export const markSynced = (workspace: Workspace, run: string): Promise<void> =>
   writeDurably(syncedFile(workspace, run), '', 0o600);
 
@@ -48,7 +49,7 @@ export const isSynced = (workspace: Workspace, run: string): Promise<boolean> =>
 
 const startedFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'started-again');
 
-/** Notes, in the directory of a shutdown, that the cluster was seen to work since. */
+/** Writes a marker into the directory of a shutdown: the cluster was observed running again. */
 export const markStartedAgain = (workspace: Workspace, run: string): Promise<void> =>
   writeDurably(startedFile(workspace, run), '', 0o600);
 
@@ -56,13 +57,13 @@ export const isStartedAgain = (workspace: Workspace, run: string): Promise<boole
 
 const retiredFile = (workspace: Workspace, run: string) => join(dirname(workspace.journalOf(run)), 'cluster-record.json');
 
-/** Moves the record of a cluster that was ended to the run that ended it. */
+/** Moves the record of a cluster that was reset into the directory of that run. */
 export const retireRecord = (workspace: Workspace, run: string): Promise<void> => {
   const file = fileOf(workspace.dir);
   return rename(file, retiredFile(workspace, run)).catch((error: unknown) => Promise.reject(unusable(file, error)));
 };
 
-/** The record of the cluster that was ended last; undefined if there is none, or another one since. */
+/** The record of the cluster that was reset last; undefined if there is none, or if a new one was deployed since. */
 export async function endedRecord(workspace: Workspace): Promise<ClusterRecord | undefined> {
   if (await isBegun(workspace.dir)) return undefined;
   for (const run of (await workspace.runs()).toReversed())
@@ -70,11 +71,11 @@ export async function endedRecord(workspace: Workspace): Promise<ClusterRecord |
   return undefined;
 }
 
-/** Whether a run ended the workspace's cluster. That run and earlier ones do not describe the present cluster. */
+/** Whether a run reset the workspace's cluster. That run and earlier ones do not describe the current cluster. */
 export const hasEndedCluster = (workspace: Workspace, run: string): Promise<boolean> => exists(retiredFile(workspace, run));
 
-/** Whether this workspace was used by an earlier Barque, which kept no record. */
-export const isFromEarlier = (dir: string): Promise<boolean> => exists(earlierFile(dir));
+/** Whether this workspace was used by an earlier Barque, which stored no record. */
+export const isFromEarlier = (dir: string): Promise<boolean> => exists(legacyFile(dir));
 
 /** Whether anything was started on a host from this workspace. */
 export const isBegun = async (dir: string): Promise<boolean> => (await exists(fileOf(dir))) || (await isFromEarlier(dir));

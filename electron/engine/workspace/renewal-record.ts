@@ -15,7 +15,7 @@ const record = z.strictObject({
   nodes: z.array(z.string()),
   /** Whether all new certificates are created and stored. From then on they may be on nodes, so no others are created. */
   made: z.boolean(),
-  /** How it was begun, which it keeps: half of it may have mended what decided this. Absent in records of earlier versions. */
+  /** The strategy at the start. A resumed renewal keeps it, because a partial one may have changed the conditions that chose it. Absent in records of earlier versions. */
   manner: z.enum(renewalStrategies).optional(),
 });
 /** An unfinished renewal, with everything that is needed to resume it. */
@@ -25,9 +25,9 @@ const fileOf = (dir: string) => join(dir, 'renewal.json');
 
 /** The unfinished renewal of the workspace in `dir`, if there is one. */
 export async function readRenewal(dir: string): Promise<RenewalRecord | undefined> {
-  const read = await readOwnJson(fileOf(dir), record);
-  if (read === undefined) return undefined;
-  const { begun, groups, nodes, made, manner } = read;
+  const stored = await readOwnJson(fileOf(dir), record);
+  if (stored === undefined) return undefined;
+  const { begun, groups, nodes, made, manner } = stored;
   return { begun, groups, nodes, made, ...(manner && { manner }) };
 }
 

@@ -12,10 +12,10 @@ const after = {
   network: { ...before.network, nodePorts: '20000-22767' },
   nodes: before.nodes.map((row, at) => (at === 0 ? { ...row, labels: { rack: 'a' } } : at === 3 ? { ...row, name: 'new' } : row)),
 };
-const order = { bundle: '/media/new.barque', accepted: [] };
+const bundleFields = { bundle: '/media/new.barque', accepted: [] };
 
-/** What the workspace has after `after` was applied to one with this draft. */
-async function kept(draft: Draft | undefined) {
+/** Applies the spec `after` to a workspace with this draft, and returns the resulting draft. */
+async function applyWithDraft(draft: Draft | undefined) {
   const stored = { text: yaml(before), draft };
   await saveApplied(
     {
@@ -25,26 +25,28 @@ async function kept(draft: Draft | undefined) {
       keepDraft: (typed) => Promise.resolve(void (stored.draft = typed)),
     },
     yaml(after),
-    order,
+    bundleFields,
   );
   expect(stored.text).toBe(yaml(after));
   return stored.draft;
 }
 
 test('a draft without changes follows a spec that the command line applies', async () => {
-  const draft = await kept({ ...draftOf(before), bundle: '/media/old.barque' });
+  const draft = await applyWithDraft({ ...draftOf(before), bundle: '/media/old.barque' });
   expect(draft && specOf(draft)).toMatchObject({ spec: after });
   expect(draft?.bundle).toBe('/media/new.barque');
-  expect(await kept(undefined)).toBeUndefined();
+  expect(await applyWithDraft(undefined)).toBeUndefined();
 });
 
 test('a draft with changes keeps them, and does not offer to undo what the command line applied', async () => {
   const draft = draftOf(before);
-  const own = { ...emptyNode('n7'), name: 'half typed' };
-  const nodes = [...draft.nodes.map((row) => ({ ...row, taints: 'a=b:NoSchedule' })), own];
-  const found = await kept({ ...draft, network: { ...draft.network, dnsDomain: 'half ty' }, nodes });
-  expect(found?.network).toMatchObject({ dnsDomain: 'half ty', nodePorts: '20000-22767' });
-  expect(found?.nodes[0]).toMatchObject({ key: 'n1', labels: 'rack=a', taints: 'a=b:NoSchedule' });
-  expect(found?.nodes.map(({ name }) => name).sort()).toEqual([...after.nodes.map(({ name }) => name), own.name].sort());
-  expect(new Set(found?.nodes.map(({ key }) => key)).size).toBe(after.nodes.length + 1);
+  const unfinishedNode = { ...emptyNode('n7'), name: 'half typed' };
+  const nodes = [...draft.nodes.map((row) => ({ ...row, taints: 'a=b:NoSchedule' })), unfinishedNode];
+  const merged = await applyWithDraft({ ...draft, network: { ...draft.network, dnsDomain: 'half ty' }, nodes });
+  expect(merged?.network).toMatchObject({ dnsDomain: 'half ty', nodePorts: '20000-22767' });
+  expect(merged?.nodes[0]).toMatchObject({ key: 'n1', labels: 'rack=a', taints: 'a=b:NoSchedule' });
+  expect(merged?.nodes.map(({ name }) => name).sort()).toEqual(
+    [...after.nodes.map(({ name }) => name), unfinishedNode.name].sort(),
+  );
+  expect(new Set(merged?.nodes.map(({ key }) => key)).size).toBe(after.nodes.length + 1);
 });

@@ -10,14 +10,18 @@ import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { parseSpec, specYaml } from '../../../shared/spec/parse.ts';
 import type { Workspace } from './workspace.ts';
 
-type Kept = Pick<Workspace, 'readSpec' | 'keepSpec' | 'readDraft' | 'keepDraft'>;
+type SpecStore = Pick<Workspace, 'readSpec' | 'keepSpec' | 'readDraft' | 'keepDraft'>;
 
 /**
- * Stores the spec that is applied now, and makes its changes in the draft too: the window would otherwise offer to bring back what the
- * command line has changed. What was typed into other fields and not applied yet stays.
+ * Stores the spec that is applied now, and merges its changes into the draft. Otherwise the UI would offer to revert what the
+ * command line has changed. Pending edits of other fields are preserved.
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
-export async function saveApplied(workspace: Kept, text: string, order: Pick<Draft, 'bundle' | 'accepted'>): Promise<void> {
+export async function saveApplied(
+  workspace: SpecStore,
+  text: string,
+  bundleFields: Pick<Draft, 'bundle' | 'accepted'>,
+): Promise<void> {
   // a damaged draft must not prevent a deployment
   const draft = await workspace.readDraft().catch(() => undefined);
   const before = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
@@ -26,7 +30,7 @@ export async function saveApplied(workspace: Kept, text: string, order: Pick<Dra
   if (draft === undefined || !('spec' in before && 'spec' in after)) return;
   if (isDraftOf(draft, after.spec) || isDeepStrictEqual(before.spec, after.spec)) return;
   const next = isDraftOf(draft, before.spec) ? draftOf(after.spec) : following(draft, before.spec, after.spec);
-  await workspace.keepDraft({ ...next, ...order });
+  await workspace.keepDraft({ ...next, ...bundleFields });
 }
 
 const specDocument = z.looseObject({ kubernetes: z.looseObject({ version: z.unknown() }).optional() });
@@ -36,7 +40,7 @@ const specDocument = z.looseObject({ kubernetes: z.looseObject({ version: z.unkn
  * is not changed.
  */
 export async function saveUpgraded(
-  workspace: Kept,
+  workspace: SpecStore,
   before: ClusterSpec,
   { kubernetes: { version }, merge }: ClusterSpec,
   bundle: Pick<Draft, 'bundle' | 'accepted'>,
@@ -51,6 +55,21 @@ export async function saveUpgraded(
 }
 
 function isDraftOf(draft: Draft, spec: ClusterSpec): boolean {
-  const typed = specOf(draft);
-  return 'spec' in typed && isDeepStrictEqual(typed.spec, spec);
+  const drafted = specOf(draft);
+  return 'spec' in drafted && isDeepStrictEqual(drafted.spec, spec);
+}
+
+const nodesDocument = z.looseObject({ nodes: z.array(z.looseObject({ name: z.string() })) });
+
+/**
+ * Deletes removed nodes from the workspace's spec and draft, so that the next deployment does not add them again. The
+ * operator's own spec file is not changed.
+ */
+export async function dropRows(workspace: Workspace, names: readonly string[]): Promise<void> {
+  const isRemaining = ({ name }: { readonly name: string }) => !names.includes(name);
+  const document = nodesDocument.parse(load(specYaml(await workspace.readSpec())));
+  if (!document.nodes.every(isRemaining))
+    await workspace.keepSpec(yaml({ ...document, nodes: document.nodes.filter(isRemaining) }));
+  const draft = await workspace.readDraft();
+  if (draft?.nodes.every(isRemaining) === false) await workspace.keepDraft({ ...draft, nodes: draft.nodes.filter(isRemaining) });
 }

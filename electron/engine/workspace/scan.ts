@@ -5,8 +5,8 @@ import { readOwnJson } from '../util/own-file.ts';
 
 const fileOf = (dir: string) => join(dir, 'scan.json');
 
-/** The latest scan of the cluster; undefined before the first. @throws {ProblemError} `workspace.*` */
+/** The latest CIS scan of the cluster; undefined before the first. @throws {ProblemError} `workspace.*` */
 export const readScan = (dir: string): Promise<Scan | undefined> => readOwnJson(fileOf(dir), scan);
 
-export const saveScan = (dir: string, found: Scan): Promise<void> =>
-  writeDurably(fileOf(dir), `${JSON.stringify(found, undefined, 2)}\n`, 0o600);
+export const saveScan = (dir: string, result: Scan): Promise<void> =>
+  writeDurably(fileOf(dir), `${JSON.stringify(result, undefined, 2)}\n`, 0o600);

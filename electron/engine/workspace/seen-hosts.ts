@@ -15,14 +15,18 @@ export const readSeenHosts = async (dir: string): Promise<SeenHost[]> => (await 
 
 /**
  * Saves the facts of a survey together with earlier ones of other hosts that still exist. An unreadable file is replaced.
- * @param there the names of all hosts
+ * @param allHosts the names of all hosts
  */
-export async function saveSeenHosts(dir: string, seen: readonly SeenHost[], there: ReadonlySet<string>): Promise<void> {
-  const now = new Set(seen.map(({ host }) => host));
+export async function saveSeenHosts(dir: string, surveyed: readonly SeenHost[], allHosts: ReadonlySet<string>): Promise<void> {
+  const updated = new Set(surveyed.map(({ host }) => host));
   const known = await readSeenHosts(dir).catch((error: unknown) => {
     if (error instanceof ProblemError) return [];
     throw error;
   });
-  const before = known.filter(({ host }) => there.has(host) && !now.has(host));
-  await writeDurably(fileOf(dir), `${JSON.stringify({ schema: 'barque-seen-hosts/v1', hosts: [...before, ...seen] })}\n`, 0o600);
+  const unchanged = known.filter(({ host }) => allHosts.has(host) && !updated.has(host));
+  await writeDurably(
+    fileOf(dir),
+    `${JSON.stringify({ schema: 'barque-seen-hosts/v1', hosts: [...unchanged, ...surveyed] })}\n`,
+    0o600,
+  );
 }

@@ -21,11 +21,11 @@ export function specIn(yaml: string, origin: SpecOrigin = 'stored'): ClusterSpec
  * @throws {ProblemError} `spec.*`
  */
 export async function admitSpec(spec: ClusterSpec, workspace?: Pick<Workspace, 'readSpec'>): Promise<ClusterSpec> {
-  const found = laterRules(spec);
-  if (found.length === 0) return spec;
+  const violations = laterRules(spec);
+  if (violations.length === 0) return spec;
   const stored = parseSpec((await workspace?.readSpec().catch(() => undefined)) ?? '', 'stored');
-  const kindOf = ({ code, params }: Problem): string => `${code} ${String(params['path'])}`;
-  const known = new Set(('spec' in stored ? laterRules(stored.spec) : []).map(kindOf));
-  throwAll(found.filter((one) => !known.has(kindOf(one))));
+  const violationKey = ({ code, params }: Problem): string => `${code} ${String(params['path'])}`;
+  const known = new Set(('spec' in stored ? laterRules(stored.spec) : []).map(violationKey));
+  throwAll(violations.filter((one) => !known.has(violationKey(one))));
   return spec;
 }

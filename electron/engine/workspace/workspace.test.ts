@@ -24,7 +24,7 @@ const spec = clusterSpec.parse({
   nodes: [{ name: 'm1', address: '10.0.0.11', roles: ['master'] }],
 });
 const yaml = '# my cluster\nname: c1\n';
-const codeOf = (work: Promise<unknown>) =>
+const catchProblemCode = (work: Promise<unknown>) =>
   work.then(
     () => 'nothing',
     (error: unknown) => (error instanceof ProblemError ? error.problems[0].code : error),
@@ -33,10 +33,10 @@ const modeOf = async (...path: string[]) => (await stat(join(dir, ...path))).mod
 
 describe('a workspace', () => {
   it('can be opened after it was created, and only its owner can read its files', async () => {
-    const made = await createWorkspace(dir, spec.name, { spec: yaml });
-    await made.vault.set('ssh-password', 'hunter22');
+    const created = await createWorkspace(dir, spec.name, { spec: yaml });
+    await created.vault.set('ssh-password', 'hunter22');
     const opened = await openWorkspace(dir);
-    expect(opened.cluster).toEqual(made.cluster);
+    expect(opened.cluster).toEqual(created.cluster);
     expect(opened.cluster).toMatchObject({ uid: expect.stringMatching(/^[0-9a-f]{32}$/) as unknown, name: 'c1' });
     expect(await opened.readSpec()).toBe(yaml);
     expect(await opened.vault.get('ssh-password')).toBe('hunter22');
@@ -48,11 +48,11 @@ describe('a workspace', () => {
   });
 
   it('can be created with a draft before there is a spec, and keeps the draft', async () => {
-    const typed = emptyDraft('c1');
-    const made = await createWorkspace(dir, 'c1', { draft: typed, practice: true });
-    expect(await made.readDraft()).toEqual(typed);
-    expect(await codeOf(made.readSpec())).toBe('workspace.broken');
-    await made.keepDraft({ ...typed, kubernetes: 'half ty' });
+    const draft = emptyDraft('c1');
+    const created = await createWorkspace(dir, 'c1', { draft, practice: true });
+    expect(await created.readDraft()).toEqual(draft);
+    expect(await catchProblemCode(created.readSpec())).toBe('workspace.broken');
+    await created.keepDraft({ ...draft, kubernetes: 'half ty' });
     const opened = await openWorkspace(dir);
     expect((await opened.readDraft())?.kubernetes).toBe('half ty');
     expect(opened.cluster.practice).toBe(true);
@@ -62,28 +62,28 @@ describe('a workspace', () => {
   it('is not created in a directory with another workspace or other files, but completes an interrupted creation', async () => {
     await mkdir(join(dir, 'runs'), { recursive: true });
     await writeFile(join(dir, 'cluster.yaml.0f.tmp'), 'torn');
-    const made = await createWorkspace(dir, spec.name, { spec: yaml });
-    expect(await codeOf(createWorkspace(dir, spec.name, { spec: yaml }))).toBe('workspace.exists');
-    expect((await openWorkspace(dir)).cluster.uid).toBe(made.cluster.uid);
+    const created = await createWorkspace(dir, spec.name, { spec: yaml });
+    expect(await catchProblemCode(createWorkspace(dir, spec.name, { spec: yaml }))).toBe('workspace.exists');
+    expect((await openWorkspace(dir)).cluster.uid).toBe(created.cluster.uid);
     const home = join(dir, '..', 'home');
     await mkdir(home);
     await writeFile(join(home, 'letter.txt'), '');
-    expect(await codeOf(createWorkspace(home, spec.name, { spec: yaml }))).toBe('workspace.exists');
+    expect(await catchProblemCode(createWorkspace(home, spec.name, { spec: yaml }))).toBe('workspace.exists');
   });
 
   it('gets a single uid if two processes create it at the same time', async () => {
-    const codes = await Promise.all([1, 2, 3].map(() => codeOf(createWorkspace(dir, spec.name, { spec: yaml }))));
+    const codes = await Promise.all([1, 2, 3].map(() => catchProblemCode(createWorkspace(dir, spec.name, { spec: yaml }))));
     expect(codes.filter((code) => code === 'nothing').length).toBe(1);
   });
 
   it('is reported if it is missing or damaged', async () => {
-    expect(await codeOf(openWorkspace(dir))).toBe('workspace.missing');
+    expect(await catchProblemCode(openWorkspace(dir))).toBe('workspace.missing');
     await createWorkspace(dir, spec.name, { spec: yaml });
     await writeFile(join(dir, 'cluster.json'), '{"schema":"barque-workspace/v1"}');
-    expect(await codeOf(openWorkspace(dir))).toBe('workspace.broken');
-    expect(await codeOf(openWorkspace(join(dir, 'cluster.json')))).toBe('workspace.unusable');
+    expect(await catchProblemCode(openWorkspace(dir))).toBe('workspace.broken');
+    expect(await catchProblemCode(openWorkspace(join(dir, 'cluster.json')))).toBe('workspace.unusable');
     await writeFile(join(dir, 'cluster.json'), '{"schema":"barque-workspace/v9"}');
-    expect(await codeOf(openWorkspace(dir))).toBe('workspace.newer');
+    expect(await catchProblemCode(openWorkspace(dir))).toBe('workspace.newer');
   });
 
   it('lists its runs by age, and has journals only for runs', async () => {

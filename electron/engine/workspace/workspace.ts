@@ -32,7 +32,7 @@ export interface Workspace {
   readonly knownHosts: string;
   /** The directory of the certificates. It never contains private keys. */
   readonly pki: string;
-  /** The directory for files that are taken away: kubeconfigs, configuration, reports. */
+  /** The directory for exported files: kubeconfigs, configuration, reports. */
   readonly exports: string;
   /** The wizard's draft; undefined if there is none. */
   readDraft(): Promise<Draft | undefined>;
@@ -44,11 +44,11 @@ export interface Workspace {
   runs(): Promise<readonly string[]>;
   /** Creates the id and the directory of a new run. */
   newRun(): Promise<string>;
-  /** @throws {RangeError} for an invalid id, which could be a path to another place */
+  /** @throws {RangeError} for an invalid id, which could be a path traversal */
   journalOf(run: string): string;
 }
 
-/** The default place of a cluster's workspace: beside its spec. */
+/** The default location of a cluster's workspace: beside its spec. */
 export const defaultWorkspace = (specPath: string, clusterName: string): string =>
   join(dirname(resolve(specPath)), `${clusterName}.barque`);
 
@@ -66,13 +66,13 @@ export interface InitialContent {
 export async function createWorkspace(
   dir: string,
   name: string,
-  beginning: InitialContent,
+  initial: InitialContent,
   vault?: FileVaultOptions,
 ): Promise<Workspace> {
   const path = resolve(dir);
   await makeDirectory(path);
   const exists = () => new ProblemError(problem('workspace.exists', { path }));
-  if ((await entriesOf(path)).some((name) => !remnant.test(name))) throw exists();
+  if ((await listEntries(path)).some((name) => !remnant.test(name))) throw exists();
   // Two processes that create the same workspace at the same time would give it two uids.
   const lease = await takeLease(path, 'create');
   try {
@@ -85,20 +85,20 @@ export async function createWorkspace(
       uid: randomBytes(16).toString('hex'),
       name,
       created: new Date().toISOString(),
-      ...(beginning.practice ? { practice: true } : {}),
+      ...(initial.practice ? { practice: true } : {}),
     };
-    if (beginning.spec !== undefined) await writeDurably(join(path, 'cluster.yaml'), beginning.spec, 0o600);
-    if (beginning.draft !== undefined) await writeDurably(join(path, 'draft.json'), jsonOf(beginning.draft), 0o600);
+    if (initial.spec !== undefined) await writeDurably(join(path, 'cluster.yaml'), initial.spec, 0o600);
+    if (initial.draft !== undefined) await writeDurably(join(path, 'draft.json'), toJson(initial.draft), 0o600);
     // Written last, because this file makes the directory a workspace.
-    await writeDurably(join(path, 'cluster.json'), jsonOf(cluster), 0o600);
-    return new Folder(path, cluster, vault);
+    await writeDurably(join(path, 'cluster.json'), toJson(cluster), 0o600);
+    return new FolderWorkspace(path, cluster, vault);
   } finally {
     await lease.release();
   }
 }
 
 /**
- * Opens a workspace, which must belong to the present user.
+ * Opens a workspace, which must belong to the current user.
  * @throws {ProblemError} `workspace.missing`, `workspace.broken`, `workspace.unusable`; `workspace.owner`, `workspace.writable`,
  * `workspace.link`
  */
@@ -107,20 +107,20 @@ export async function openWorkspace(dir: string, vault?: FileVaultOptions): Prom
   await refuseForeignWorkspace(path);
   const cluster = await readOwnJson(join(path, 'cluster.json'), clusterIdentity);
   if (cluster === undefined) throw new ProblemError(problem('workspace.missing', { path }));
-  return new Folder(path, cluster, vault);
+  return new FolderWorkspace(path, cluster, vault);
 }
 
 /**
- * Makes a workspace that of an existing cluster, whose hosts are marked with its `uid`. It has to be opened again.
+ * Binds a workspace to an existing cluster, whose hosts are marked with its `uid`. The workspace must then be reopened.
  * @throws {ProblemError} `workspace.unusable`
  */
-export const adoptCluster = ({ dir, cluster }: Workspace, found: Pick<ClusterIdentity, 'uid' | 'name'>): Promise<void> =>
-  writeDurably(join(dir, 'cluster.json'), jsonOf({ ...cluster, ...found }), 0o600);
+export const adoptCluster = ({ dir, cluster }: Workspace, identity: Pick<ClusterIdentity, 'uid' | 'name'>): Promise<void> =>
+  writeDurably(join(dir, 'cluster.json'), toJson({ ...cluster, ...identity }), 0o600);
 
 /** Files that an interrupted creation may have left. */
 const remnant = /^(pki|runs|exports|(cluster\.yaml|cluster\.json|draft\.json|lease\.json)(\..+)?)$/;
 
-class Folder implements Workspace {
+class FolderWorkspace implements Workspace {
   readonly dir: string;
   readonly cluster: ClusterIdentity;
   readonly vault: ProtectedVault;
@@ -147,8 +147,8 @@ class Folder implements Workspace {
     return readOwnJson(this.#draft, draft);
   }
 
-  keepDraft(typed: Draft): Promise<void> {
-    return writeDurably(this.#draft, jsonOf(typed), 0o600);
+  keepDraft(content: Draft): Promise<void> {
+    return writeDurably(this.#draft, toJson(content), 0o600);
   }
 
   async readSpec(): Promise<string> {
@@ -182,7 +182,7 @@ class Folder implements Workspace {
   }
 }
 
-const jsonOf = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
+const toJson = (value: unknown): string => `${JSON.stringify(value, undefined, 2)}\n`;
 
-const entriesOf = (path: string): Promise<string[]> =>
+const listEntries = (path: string): Promise<string[]> =>
   readdir(path).catch((error: unknown) => Promise.reject(unusable(path, error)));

@@ -1,7 +1,7 @@
 import type { Item } from '../../../../shared/bundle/distribution/chain.ts';
 import { isSoundKey } from '../../ssh/known-hosts.ts';
 
-/** How one host reaches another. */
+/** The SSH target to which a host relays blobs. */
 export interface Hop {
   readonly user: string;
   readonly address: string;
@@ -10,7 +10,7 @@ export interface Hop {
   readonly hostKeys: readonly string[];
 }
 
-/** User names that need no quoting in ssh_config(5) and on sshd's command line; hosts with other users take part in no chain. */
+/** User names that need no quoting in ssh_config(5) and on sshd's command line; hosts with other users do not relay. */
 export const isPlainUser = (user: string): boolean => /^[A-Za-z0-9_][A-Za-z0-9._@-]{0,63}$/.test(user);
 
 /**
@@ -32,7 +32,7 @@ export const sshConfig = ({ user, address, port }: Hop, directory: string): stri
     .map((line, i) => `${i === 0 ? '' : '  '}${line}\n`)
     .join('');
 
-/** The only known host, with the keys that it showed when root was connected to it. */
+/** A known_hosts file with only the next host. Its keys were read as root over the operator's connection. */
 export const knownHosts = ({ hostKeys }: Pick<Hop, 'hostKeys'>): string =>
   hostKeys
     .flatMap((line) => {

@@ -10,14 +10,14 @@ interface DiffedPlan {
   readonly site: Site;
 }
 
-/** The digests of the blobs that each host lacks, in the order in which the plan needs them; the most important hosts first. */
+/** The digests of the blobs that are missing on each host, in the order in which the plan needs them; masters first. */
 export function needsOf({ plan, diffs, site }: DiffedPlan): Map<string, readonly string[]> {
-  const needs = new Map([...site.masters, ...site.workers].map(({ name }) => [name, new Set<string>()]));
+  const missing = new Map([...site.masters, ...site.workers].map(({ name }) => [name, new Set<string>()]));
   for (const step of plan.steps)
     for (const resourceDiff of diffs.get(step.id) ?? [])
-      for (const digest of blobsOf(resourceDiff)) needs.get(step.host)?.add(digest);
-  return new Map([...needs].flatMap(([host, digests]) => (digests.size > 0 ? [[host, [...digests]] as const] : [])));
+      for (const digest of listRequiredBlobs(resourceDiff)) missing.get(step.host)?.add(digest);
+  return new Map([...missing].flatMap(([host, digests]) => (digests.size > 0 ? [[host, [...digests]] as const] : [])));
 }
 
-const blobsOf = ({ resource, state, detail }: ResourceDiff): readonly string[] =>
+const listRequiredBlobs = ({ resource, state, detail }: ResourceDiff): readonly string[] =>
   state === 'satisfied' ? [] : (kindOf(resource).blobs?.(resource, detail) ?? []);

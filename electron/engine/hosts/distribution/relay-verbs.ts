@@ -3,7 +3,7 @@ import type { Held } from '../../../../shared/bundle/distribution/chain.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
 import { okay, type Ask, type Payload } from '../../node/ask.ts';
 
-/** What a host supports in a chain. */
+/** Whether a host can receive and send blobs in a relay chain. */
 export interface RelayCapabilities {
   readonly receives: boolean;
   readonly sends: boolean;
@@ -21,23 +21,23 @@ export interface RelayEnd {
   readonly said: string;
 }
 
-/** Who may send to a relay: the key (`ecdsa-sha2-nistp256 AAAA…`), the source addresses, and the user on the host. */
+/** The sender that a relay accepts: the key (`ecdsa-sha2-nistp256 AAAA…`), the source addresses, and the user on the host. */
 export interface Feeder {
   readonly user: string;
   readonly from: readonly string[];
   readonly key: string;
 }
 
-const linesOf = (output: Buffer): string[] => output.toString('utf8').split('\n').slice(0, 100_000);
+const splitLines = (output: Buffer): string[] => output.toString('utf8').split('\n').slice(0, 100_000);
 
-/** Removes what interrupted relays have left, and returns what the host supports. */
+/** Cleans up after interrupted relays, and returns the host's capabilities. */
 export const relays = (user: string): Ask<RelayCapabilities> => ({
   verb: 'relays',
   args: [user],
   seconds: 60,
   read: (answer) => {
-    const can = new Set(linesOf(okay(answer)));
-    return { receives: can.has('receives'), sends: can.has('sends') };
+    const capabilities = new Set(splitLines(okay(answer)));
+    return { receives: capabilities.has('receives'), sends: capabilities.has('sends') };
   },
 });
 
@@ -47,20 +47,18 @@ export const stored = (token = ''): Ask<Stored> => ({
   args: token === '' ? [] : [token],
   seconds: 60,
   read: (answer) => {
-    const lines = linesOf(okay(answer));
-    const held = lines.flatMap((line): [string, Held][] => {
+    const lines = splitLines(okay(answer));
+    const blobs = lines.flatMap((line): [string, Held][] => {
       const [, hex, part, bytes] = /^([0-9a-f]{64})(\.part)? (\d{1,15})$/.exec(line) ?? [];
       return hex === undefined ? [] : [[`sha256:${hex}`, { bytes: Number(bytes), complete: part === undefined }]];
     });
-    return { held: new Map(held), ready: lines.includes('ready') };
+    return { held: new Map(blobs), ready: lines.includes('ready') };
   },
 });
 
-const ends: Readonly<Record<number, RelayEnd['how']>> = { 0: 'done', 20: 'next', 22: 'early' };
-/**
- * The time limit of a relay in seconds. It is long because a line may be slow; whether data still arrives is seen on the hosts.
- */
-const LONGEST = 12 * 3600;
+const outcomeByStatus: Readonly<Record<number, RelayEnd['how']>> = { 0: 'done', 20: 'next', 22: 'early' };
+/** Long, because a link may be slow. A stalled transfer is detected by polling the hosts. */
+const RELAY_TIMEOUT_SECONDS = 12 * 3600;
 
 /** Receives the `items` of this relay and forwards them. Resolves when everything was forwarded. */
 export const relay = (token: string, feeder: Feeder | undefined, payload: Payload): Ask<RelayEnd> => ({
@@ -73,8 +71,11 @@ export const relay = (token: string, feeder: Feeder | undefined, payload: Payloa
       .parse(token),
     ...(feeder === undefined ? [] : [feeder.user, feeder.from.join(','), feeder.key]),
   ],
-  seconds: LONGEST,
+  seconds: RELAY_TIMEOUT_SECONDS,
   long: true,
   payload,
-  read: ({ status, errors }) => ({ how: ends[status] ?? 'own', said: evidenceOf(errors.toString('utf8'), 3).join('; ') }),
+  read: ({ status, errors }) => ({
+    how: outcomeByStatus[status] ?? 'own',
+    said: evidenceOf(errors.toString('utf8'), 3).join('; '),
+  }),
 });

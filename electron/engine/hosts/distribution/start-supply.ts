@@ -18,47 +18,50 @@ export interface Distribution {
   readonly nodes: readonly SiteNode[];
   readonly fleet: Pick<Fleet, 'nodes'>;
   readonly blobs: Blobs;
-  /** The digests that each host lacks, the most urgent first; the most important hosts first. */
+  /** The digests that are missing on each host, the most urgent first; the most important hosts first. */
   readonly wants: ReadonlyMap<string, readonly string[]>;
   readonly distribution: ClusterSpec['distribution'];
 }
 
 /**
- * Removes what an earlier run may have left on the hosts, and starts distributing between hosts if that is enabled and, for
- * `auto`, worth it. Undefined if each host should receive everything from the operator's machine.
+ * Cleans up the relays of earlier runs, and starts relaying blobs between hosts if that is enabled and, for
+ * `auto`, saves enough time. Undefined if each host should receive everything from the operator's machine.
  */
 export async function startSupply(
   { nodes, fleet, blobs, wants: needs, distribution }: Distribution,
   signal: AbortSignal,
 ): Promise<Supply | undefined> {
   const [senders, receivers, wants] = [new Set<string>(), new Set<string>(), new Map<string, readonly string[]>()];
-  const members = new Map(nodes.flatMap((host) => memberOf(host, fleet.nodes.get(host.name))));
+  const members = new Map(nodes.flatMap((host) => toMemberEntry(host, fleet.nodes.get(host.name))));
   await Promise.all(
     [...members].map(async ([name, { node, user }]) => {
-      const asks = [relays(user), stored(), content(layout.containerdSocket)] as const;
+      const requests = [relays(user), stored(), content(layout.containerdSocket)] as const;
       // hosts that do not answer are left out; their steps will report why
-      const answers = await node.ask(asks, signal).catch(() => undefined);
+      const answers = await node.ask(requests, signal).catch(() => undefined);
       if (!answers || !isPlainUser(user)) return;
-      const [can, store, inContainerd] = answers;
-      if (can.sends) senders.add(name);
-      if (can.receives) receivers.add(name);
-      const lacks = needs.get(name)?.filter((digest) => !inContainerd.has(digest)) ?? [];
-      if (lacks.some((digest) => !store.held.get(digest)?.complete)) wants.set(name, lacks);
+      const [capabilities, store, inContainerd] = answers;
+      if (capabilities.sends) senders.add(name);
+      if (capabilities.receives) receivers.add(name);
+      const missing = needs.get(name)?.filter((digest) => !inContainerd.has(digest)) ?? [];
+      if (missing.some((digest) => !store.held.get(digest)?.complete)) wants.set(name, missing);
     }),
   );
   // keep the order of importance, whichever host answered first
-  const inOrder = new Map([...needs.keys()].flatMap((host) => [[host, wants.get(host)] as const]).filter(isWanted));
-  const [first] = inOrder.keys();
-  if (first === undefined || inOrder.size < 2 || senders.size === 0) return undefined;
+  const byPriority = new Map([...needs.keys()].flatMap((host) => [[host, wants.get(host)] as const]).filter(hasDigests));
+  const [first] = byPriority.keys();
+  if (first === undefined || byPriority.size < 2 || senders.size === 0) return undefined;
   const node = members.get(first)?.node;
-  if (!node || !(await isChain(distribution, loadOf(inOrder, blobs), node, signal))) return undefined;
-  return new ChainSupply({ members, wants: inOrder, blobs, key: newKeyPair(), senders, receivers }, signal);
+  if (!node || !(await shouldRelay(distribution, estimateLoad(byPriority, blobs), node, signal))) return undefined;
+  return new ChainSupply({ members, wants: byPriority, blobs, key: newKeyPair(), senders, receivers }, signal);
 }
 
-const isWanted = (entry: readonly [string, readonly string[] | undefined]): entry is readonly [string, readonly string[]] =>
+const hasDigests = (entry: readonly [string, readonly string[] | undefined]): entry is readonly [string, readonly string[]] =>
   entry[1] !== undefined;
 
-function memberOf({ name, access, address, nodeAddress, port, facts }: SiteNode, node: Node | undefined): [string, Member][] {
+function toMemberEntry(
+  { name, access, address, nodeAddress, port, facts }: SiteNode,
+  node: Node | undefined,
+): [string, Member][] {
   if (!node) return [];
   const from = [...new Set([nodeAddress, address, ...facts.cards.flatMap((nic) => nic.addresses.map((one) => one.address))])];
   return [
@@ -66,19 +69,19 @@ function memberOf({ name, access, address, nodeAddress, port, facts }: SiteNode,
   ];
 }
 
-function loadOf(wants: ReadonlyMap<string, readonly string[]>, blobs: Blobs): Load {
+function estimateLoad(wants: ReadonlyMap<string, readonly string[]>, blobs: Blobs): Load {
   const sum = (digests: Iterable<string>) => [...digests].reduce((bytes, digest) => bytes + blobs.size(digest), 0);
   const all = [...wants.values()].flat();
   return { direct: sum(all), once: sum(new Set(all)) };
 }
 
-async function isChain(wanted: ClusterSpec['distribution'], load: Load, node: Node, signal: AbortSignal): Promise<boolean> {
-  if (wanted !== 'auto') return wanted === 'chain';
-  return isChainWorth(load, (bytes) => timeToSend(bytes, node, signal)).catch(() => false);
+async function shouldRelay(mode: ClusterSpec['distribution'], load: Load, node: Node, signal: AbortSignal): Promise<boolean> {
+  if (mode !== 'auto') return mode === 'chain';
+  return isChainWorth(load, (bytes) => measureUpload(bytes, node, signal)).catch(() => false);
 }
 
-/** The seconds that so many bytes need from the operator's machine to a host. */
-async function timeToSend(bytes: number, node: Node, signal: AbortSignal): Promise<number> {
+/** Measures the seconds for sending this many bytes from the operator's machine to a host. */
+async function measureUpload(bytes: number, node: Node, signal: AbortSignal): Promise<number> {
   const path = `${layout.run}/line`;
   const from = performance.now();
   await node.ask([put(path, 0o600, Buffer.alloc(bytes), 'own'), remove(path, 'own')], signal);

@@ -9,7 +9,7 @@ import type { KeyPair } from '../../ssh/ssh-key-pair.ts';
 import { type Hop, itemList, knownHosts, sshConfig } from './hop-documents.ts';
 import { relay, type RelayEnd } from './relay-verbs.ts';
 
-/** A host that can take part in a chain. */
+/** A host that can be part of a relay chain. */
 export interface Member extends Hop {
   readonly node: Node;
   /** The addresses from which it may connect to others. */
@@ -19,7 +19,6 @@ export interface Member extends Hop {
 /** How the relay on each host ended; undefined if the host itself was lost. */
 export type ChainEnd = readonly (RelayEnd | undefined)[];
 
-/** What is needed to run a chain. */
 export interface ChainContext {
   readonly members: ReadonlyMap<string, Member>;
   readonly blobs: Blobs;
@@ -31,78 +30,78 @@ export interface ChainContext {
 }
 
 /** How long to wait for the results of other hosts after the first has failed, in milliseconds. */
-const AFTERMATH = 2_000;
+const FAILURE_GRACE_MS = 2_000;
 
 /**
  * Runs a chain: every host gets its list, the name of the next host and the run's key, and becomes ready to receive; then all
- * start at the same time. When one fails, the others are ended. Received data stay, and another chain continues from there.
+ * start at the same time. When one fails, the others are stopped. Received data is kept, so another chain can resume.
  */
-export async function runChain(chain: Chain, carriage: ChainContext, signal: AbortSignal): Promise<ChainEnd> {
+export async function runChain(chain: Chain, context: ChainContext, signal: AbortSignal): Promise<ChainEnd> {
   const { links } = chain;
-  const over = new AbortController();
-  const all = AbortSignal.any([signal, over.signal]);
-  const ready = carriage.ready(
+  const stop = new AbortController();
+  const chainSignal = AbortSignal.any([signal, stop.signal]);
+  const ready = context.ready(
     links.slice(1).map(({ host }) => host),
-    all,
+    chainSignal,
   );
-  ready.catch(() => over.abort());
-  const parts = links.map(async (_, i): Promise<RelayEnd | undefined> => {
+  ready.catch(() => stop.abort());
+  const relays = links.map(async (_, i): Promise<RelayEnd | undefined> => {
     try {
-      return await takePart(chain, i, carriage, ready, all);
+      return await runRelay(chain, i, context, ready, chainSignal);
     } catch {
-      return over.signal.aborted ? { how: 'early', said: '' } : undefined;
+      return stop.signal.aborted ? { how: 'early', said: '' } : undefined;
     }
   });
   const failed = Promise.race(
-    parts.map(async (part) => ((await part)?.how === 'done' ? new Promise<never>(() => undefined) : 'failed')),
+    relays.map(async (relayEnd) => ((await relayEnd)?.how === 'done' ? new Promise<never>(() => undefined) : 'failed')),
   );
-  const ended = Promise.all(parts);
+  const ended = Promise.all(relays);
   try {
     await Promise.race([ended, failed]);
-    await Promise.race([ended, sleep(AFTERMATH, undefined, { signal: all })]);
+    await Promise.race([ended, sleep(FAILURE_GRACE_MS, undefined, { signal: chainSignal })]);
   } catch {
-    // aborted while the others were waited for
+    // aborted while waiting for the other hosts
   } finally {
-    over.abort();
+    stop.abort();
   }
   signal.throwIfAborted();
   return await ended;
 }
 
-async function takePart(
+async function runRelay(
   chain: Chain,
-  at: number,
-  carriage: ChainContext,
+  index: number,
+  context: ChainContext,
   ready: Promise<void>,
   signal: AbortSignal,
 ): Promise<RelayEnd> {
-  const { members, key, token, blobs } = carriage;
-  const link = chain.links[at];
-  const [self, before, next] = [at, at - 1, at + 1].map((i) => members.get(chain.links[i]?.host ?? ''));
-  if (!link || !self) throw new Error(`the chain names ${link?.host ?? 'nobody'}, which is no member`);
+  const { members, key, token, blobs } = context;
+  const link = chain.links[index];
+  const [self, previous, next] = [index, index - 1, index + 1].map((i) => members.get(chain.links[i]?.host ?? ''));
+  if (!link || !self) throw new Error(`the chain names ${link?.host ?? 'nobody'}, which is not a member`);
   const directory = `${layout.run}/relay.${token}`;
   const file = (name: string, text: string) => put(`${directory}/${name}`, 0o600, Buffer.from(text), 'own');
   const hop = next
     ? [file('key', key.private), file('known_hosts', knownHosts(next)), file('config', sshConfig(next, directory))]
     : [];
   await self.node.ask([file('items', itemList(link.items)), ...hop], signal);
-  const feeder = before && { user: self.user, from: before.from, key: key.public.trim() };
-  const size = 1 + (before ? 0 : operatorBytes(chain));
+  const sender = previous && { user: self.user, from: previous.from, key: key.public.trim() };
+  const size = 1 + (previous ? 0 : operatorBytes(chain));
   const payload: Payload = {
     size,
     open: async function* () {
       await ready;
       yield Buffer.from('.');
-      if (before) return;
-      for (const { digest, from, source } of link.items) if (source === 'wire') yield* tail(blobs.open(digest), from);
+      if (previous) return;
+      for (const { digest, from, source } of link.items) if (source === 'wire') yield* skipBytes(blobs.open(digest), from);
     },
   };
-  const [end] = await self.node.ask([relay(token, feeder, payload)], signal);
+  const [end] = await self.node.ask([relay(token, sender, payload)], signal);
   return end;
 }
 
 /** The part of a blob after this many bytes. */
-async function* tail(chunks: AsyncIterable<Buffer>, from: number): AsyncGenerator<Buffer, void> {
+async function* skipBytes(chunks: AsyncIterable<Buffer>, from: number): AsyncGenerator<Buffer, void> {
   let skip = from;
   for await (const chunk of chunks) {
     if (chunk.length > skip) yield chunk.subarray(skip);

@@ -1,10 +1,11 @@
-# Cleaning: a host gets rid of a cluster, and is again what it was.
+# Cleanup: removes a cluster from a host and restores the host's original state.
 #
-#   left WHAT ARGUMENT...    a line for each thing that is still there; none where all of it is gone
-#   clear WHAT ARGUMENT...   ends it
+#   left WHAT ARGUMENT...    prints one line for each leftover; nothing if all are gone
+#   clear WHAT ARGUMENT...   removes the leftovers
 #
-# WHAT is one of the functions below: pods, mounts, tree, cards, routes, rules, firewall, files, settings, swap, lines. Customers' data may be mounted below
-# what is to go, and a local volume is a directory of the same file system: nothing is ever removed that something is mounted on or below.
+# WHAT selects the functions below: pods, mounts, tree, cards, routes, rules, firewall, files, settings, swap, lines. Customer data may be
+# mounted below a directory that is removed, and a local volume is on the same file system. So a path is never removed if anything is
+# mounted on or below it.
 
 verb_left() {
   what=$1
@@ -18,8 +19,8 @@ verb_clear() {
   "clear_$what" "$@"
 }
 
-# DIRECTORY...: notes each directory that exists, and each entry in it, as a directory of the same path below before/found. Its owner and
-# mode go into before/modes: Barque, etcd and the kubelet make their directories private, which locks out whoever used them before.
+# DIRECTORY...: records each existing directory and its entries, as directories of the same path below before/found. Its owner and mode are
+# saved in before/modes, because Barque, etcd and the kubelet make their directories private, which locks out earlier users.
 verb_inventory() {
   noted=$state/before/inventoried found=$state/before/found
   (umask 022 && mkdir -p "$state") && mkdir -p "$state/before" && true >>"$noted" || return
@@ -33,16 +34,16 @@ verb_inventory() {
   done
 }
 
-# SOCKET: the containers of containerd. Each that runs has a directory beside the socket.
+# SOCKET: lists containerd's running containers. Each has a directory beside the socket.
 left_pods() {
   tasks=${1%/*}/io.containerd.runtime.v2.task/k8s.io
   [ ! -d "$tasks" ] || ls "$tasks"
 }
 
-# First the names of the pods' networks go, so that each network ends with the last process in it, and its cards too. Then every container is
-# asked to end: Keepalived gives up its address, a database closes its files. What still runs after 20 s is ended by force.
+# Unmounts the pods' network namespaces first, so that each disappears with its last process, and its interfaces too. Then sends SIGTERM to
+# every container, so that Keepalived releases the VIP and a database closes its files. Containers that still run after 20 s are killed.
 clear_pods() {
-  # its containers outlive it, and only it can end them
+  # containers outlive containerd, and only containerd can stop them
   [ -z "$(left_pods "$1")" ] || systemctl start barque-containerd.service 2>/dev/null
   tasks=${1%/*}/io.containerd.runtime.v2.task/k8s.io
   find "$tasks" -mindepth 2 -maxdepth 2 -name config.json -exec cat {} + 2>/dev/null | grep -oE '"/[^"]*/netns/cni-[^"/]*"' | tr -d '"' | sort -u |
@@ -60,12 +61,12 @@ clear_pods() {
       $ctr tasks delete --force "$task"
     done 2>&1
   )
-  # the group of all pods: whoever is still in it ends too
+  # kills any process that remains in the pods' cgroup
   systemctl stop kubepods.slice 2>/dev/null
   [ -z "$(left_pods "$1")" ] || { printf '%s\n' "$said" >&2 && return 1; }
 }
 
-# Sets $token to a path that /proc/self/mounts writes with \040 for a space.
+# Sets $token to a path from /proc/self/mounts, which escapes a space as \040.
 mount_point() {
   case $1 in
     *\\*) decode "$(printf '%s' "$1" | sed 's/\\/\\0/g')" ;;
@@ -73,7 +74,7 @@ mount_point() {
   esac
 }
 
-# DIRECTORY: what is mounted below it, the latest first, as /proc/self/mounts writes it.
+# DIRECTORY: lists the mount points below it, the latest first, escaped as in /proc/self/mounts.
 left_mounts() {
   below=$(cd -P "$1" 2>/dev/null && pwd -P) || return 0
   latest=
@@ -84,7 +85,7 @@ left_mounts() {
   printf %s "$latest"
 }
 
-# What cannot be taken off, since its server does not answer any more, is at least out of the way.
+# Falls back to a lazy unmount if the mount's server is unresponsive.
 clear_mounts() {
   for at in $(left_mounts "$1"); do
     mount_point "$at"
@@ -92,9 +93,8 @@ clear_mounts() {
   done
 }
 
-# PATH PATTERN...: a file, or a directory with all that is in it; with patterns only what has such names there, and the directory once it
-# is empty. One that is a link, or a file system of its own, was there before: it is emptied and stays. So does all that the
-# inventory has found.
+# PATH PATTERN...: a file, or a directory with its content. With patterns, only the matching entries, and the directory once it is empty. A
+# directory that is a symlink or a mount point predates Barque, so it is only emptied. Entries recorded by verb_inventory are preserved.
 left_tree() { tree tell "$@"; }
 clear_tree() { tree erase "$@"; }
 tell() { printf '%s\n' "$1"; }
@@ -124,7 +124,7 @@ tree() {
   case $mounted in *"$nl$real$nl"*) ;; *) $act "$real" ;; esac
 }
 
-# DIRECTORY INVENTORY PATTERN...: does $act to what is in it, and to nothing that something is mounted on or below.
+# DIRECTORY INVENTORY PATTERN...: applies $act to its entries, except those with a mount on or below them.
 inside() (
   directory=$1 found=$2
   shift 2
@@ -139,7 +139,7 @@ inside() (
   done
 )
 
-# NAME PATTERN...
+# NAME PATTERN...: whether the name matches a pattern; true without patterns.
 fits() {
   name=$1
   shift
@@ -150,7 +150,7 @@ fits() {
   return 1
 }
 
-# NAME...: network cards that a pod network or kube-proxy has made.
+# NAME...: network interfaces that the CNI or kube-proxy created.
 left_cards() { for name; do [ ! -e "/sys/class/net/$name" ] || printf '%s\n' "$name"; done; }
 # The veth of a pod stays in its bridge until the kernel has freed the pod's network namespace, which it does in the background.
 clear_cards() {
@@ -164,8 +164,8 @@ clear_cards() {
 left_routes() { ip -4 route show root "$1"; }
 clear_routes() { ip -4 route flush root "$1"; }
 
-# PREFIX|PREFIX... SOCKET: chains of iptables with such names, and the rules that lead to them or have such a comment. All others stay as
-# they are.
+# PREFIX|PREFIX... SOCKET: iptables chains with these prefixes, and rules that jump to them or have such a comment. Other rules are not
+# touched.
 left_rules() {
   borrow "$2"
   for save in $(firewalls); do
@@ -174,7 +174,7 @@ left_rules() {
   give_back "$2"
 }
 
-# To name a chain empties it (iptables-restore(8)); none can go that another still leads to, so they go once all are empty.
+# Declaring a chain flushes it (iptables-restore(8)). A referenced chain cannot be deleted, so all are flushed first and then deleted.
 clear_rules() {
   failed=0
   borrow "$2"
@@ -188,7 +188,7 @@ clear_rules() {
   return $failed
 }
 
-# The programs that print the rules of this host's firewalls. The old kind is asked only where it is in use: asking would begin it.
+# Lists this host's iptables-save binaries. The legacy backend is included only if it is in use, because querying it would load it.
 firewalls() {
   [ -z "$enter" ] || { echo iptables-nft-save ip6tables-nft-save && return; }
   for version in ip ip6; do
@@ -200,7 +200,7 @@ firewalls() {
   done
 }
 
-# SOCKET: Kubernetes needs no iptables on its hosts from 1.33 on. Where there is none, that of kube-proxy's image is used, by way of $enter.
+# SOCKET: since 1.33 Kubernetes needs no iptables on the host. If it is missing, $enter is set to run the one in kube-proxy's image.
 borrow() {
   enter=
   if command -v iptables-save >/dev/null || [ ! -S "$1" ]; then return; fi
@@ -211,13 +211,13 @@ give_back() {
   [ -z "$enter" ] || { ctr -a "$1" -n k8s.io images unmount --rm "$run/kube-proxy" >/dev/null && rmdir "$run/kube-proxy"; }
 }
 
-# SCRIPT: what Barque has added to the host's own firewalls, for the script that has added it to take back.
+# SCRIPT: the rules that Barque added to the host's firewalls. The script that added them also removes them.
 left_firewall() { [ ! -d "$state/firewall" ] || find "$state/firewall" -type f -exec cat {} +; }
-# What is still noted then was added to a firewall that no longer runs.
+# Rules that are still recorded afterwards belong to a firewall that no longer runs.
 clear_firewall() { true >"${1%/*}/rules" && /bin/sh "$1" && rm -rf "$state/firewall"; }
 
-# Files, links and directories that Barque has put, changed or removed outside of its own directories. What somebody else has changed since is
-# theirs.
+# Files, links and directories that Barque created, changed or removed outside of its own directories. Those that somebody else has changed
+# since are excluded.
 left_files() {
   before | while IFS= read -r image; do printf '%s\n' "${image#"$state"/before/????}"; done
   [ ! -f "$state/before/made" ] || sort -r "$state/before/made" | while IFS= read -r made; do
@@ -226,7 +226,7 @@ left_files() {
   changed_modes | cut -d ' ' -f 3-
 }
 
-# The lines of before/modes that no longer hold.
+# The lines of before/modes whose owner or mode has changed.
 changed_modes() {
   [ ! -f "$state/before/modes" ] || while IFS= read -r was; do
     now=$(stat -L -c '%u:%g %a %n' "${was#* * }" 2>/dev/null) || continue
@@ -255,7 +255,7 @@ clear_files() {
   [ -z "$swaps" ] || systemctl start $swaps
 }
 
-# Files that Barque had put there as a whole, and somebody else has changed since: they stay.
+# Files that Barque wrote in full and somebody else has changed since. They are preserved.
 left_others() {
   find "$state/before/own" -type f 2>/dev/null | while IFS= read -r put; do
     path=${put#"$state"/before/own}
@@ -265,7 +265,7 @@ left_others() {
   done
 }
 
-# The before-images of what is still as Barque has left it.
+# Lists the backup copies of all files that are unchanged since Barque wrote them.
 before() {
   find "$state/before/kept" "$state/before/none" ! -type d 2>/dev/null | while IFS= read -r image; do
     path=${image#"$state"/before/????} ours=
@@ -281,10 +281,10 @@ before() {
   done
 }
 
-# Whether containers or virtual machines of somebody else are behind a bridge: they need forwarding.
+# Whether other containers or virtual machines are behind a bridge, and so need IP forwarding.
 bridged() { ls /sys/class/net | grep -qE '^(docker0|br-[0-9a-f]{12}|virbr|podman|cni-podman|lxcbr|lxdbr|incusbr)'; }
 
-# Kernel settings that are not what was noted of them. Bridges were not filtered where there was no setting for it.
+# Sysctls that differ from their saved values. A bridge sysctl that did not exist counts as 0.
 left_settings() {
   [ -f "$state/before/settings" ] || return 0
   while IFS=' ' read -r key value; do
@@ -305,14 +305,14 @@ clear_settings() {
   done
 }
 
-# MARK: lines of /etc/fstab that were put out of use with it.
+# MARK: lines of /etc/fstab that were commented out with this marker.
 left_swap() { grep -F "$1" /etc/fstab || :; }
 clear_swap() {
   cp -p /etc/fstab /etc/fstab.barque && sed "s/^$1//" /etc/fstab >/etc/fstab.barque && mv -f /etc/fstab.barque /etc/fstab &&
     systemctl daemon-reload && swapon -a
 }
 
-# MARK FILE...: lines of other files that were put out of use with it.
+# MARK FILE...: the files with lines that were commented out with this marker.
 left_lines() {
   mark=$1
   shift

@@ -1,7 +1,7 @@
 # Supervised commands: they outlive the connection, in a transient unit barque-UNIT.service.
 
-# UNIT CLUSTER ABSENT COUNT GUARD... ARGV...: `started`, `running` where it runs already, or `guarded WHY` where ABSENT is there or the
-# guard, of COUNT words, prints anything or fails.
+# UNIT CLUSTER ABSENT COUNT GUARD... ARGV...: prints `started`; `running` if the unit is already active; or `guarded WHY` if the path ABSENT
+# exists, or if the guard command (COUNT arguments) prints anything or fails.
 verb_start() {
   command=$state/commands/$1 unit=$1 cluster=$2
   if active "$1"; then echo running && return; fi
@@ -24,7 +24,7 @@ verb_start() {
   systemd-run --quiet --unit="barque-$1.service" /bin/sh "$command/helper" supervise "$command" "$PATH" && echo started
 }
 
-# ENCODED...: the command that these words are, for 15 s at most.
+# ENCODED...: decodes the arguments and runs them as a command, with a timeout of 15 s.
 run_encoded() {
   words=$* && set --
   for encoded in $words; do
@@ -41,7 +41,7 @@ active() {
   esac
 }
 
-# DIRECTORY PATH: the unit's process. Its end, whatever it is, ends the waiting on the fifo `ended`.
+# DIRECTORY PATH: the unit's main process. However it exits, readers of the fifo `ended` are woken up.
 supervise() {
   cd "$1" && IFS= read -r line <argv || exit
   PATH=$2 HOME=/root KUBECACHEDIR=$1/cache # kubectl and Helm would leave their cache in /root
@@ -57,18 +57,19 @@ supervise() {
   rm -f ended # whoever comes to wait only now must not
 }
 
-# kubeadm does not sync its files. After a power cut they would be empty, and the command still be done.
+# Syncs kubeadm's files, which kubeadm does not do. After a power cut they would be empty although the command is recorded as finished.
 written() {
   find /etc/kubernetes /var/lib/kubelet -xdev -maxdepth 3 -type f -newer argv 2>/dev/null | while IFS= read -r file; do on_disk "$file" || :; done
 }
 
-# UNIT OFFSET SECONDS: `none`, or `running|lost CLUSTER` or `finished CLUSTER STATUS`, and up to 64 KiB of new output. Waits for the end.
+# UNIT OFFSET SECONDS: waits for the command to exit. Prints `none`, `running|lost CLUSTER` or `finished CLUSTER STATUS`, and up to 64 KiB
+# of new output.
 verb_wait() {
   command=$state/commands/$1 now=lost
   [ -f "$command/argv" ] || { echo none && return; }
   if [ ! -f "$command/status" ] && active "$1"; then
     now=running
-    # the end of the fifo without a status: the unit was stopped
+    # EOF on the fifo without a status file: the unit was stopped
     if [ "$3" -gt 0 ] && timeout "$3" cat "$command/ended" >/dev/null 2>&1 && ! active "$1"; then now=lost; fi
   fi
   read -r cluster <"$command/cluster"

@@ -1,9 +1,10 @@
-# What a host is.
+# Read-only queries: the facts and the state of a host.
 
-# The clock in nanoseconds, or in seconds where date knows no %N.
+# The time in nanoseconds, or in seconds if date does not support %N.
 verb_clock() { date +%s%N; }
 
-# MARK (PROGRAM|/PATH|ADDRESS|account:USER|disk:PATH)...: sections, each after a line `MARK NAME`. The mark is the client's and random: no file can imitate it.
+# MARK (PROGRAM|/PATH|ADDRESS|account:USER|disk:PATH)...: prints sections, each after a line `MARK NAME`. The client chooses a random
+# marker, so that no file can imitate it.
 verb_facts() {
   mark=$1
   shift
@@ -11,7 +12,7 @@ verb_facts() {
     case $wanted in *[!0-9.]*) ;; *) call "$wanted" & ;; esac
   done
   section hostname /proc/sys/kernel/hostname
-  # one that was set by hand, or by DHCP, ends with the next boot
+  # a hostname that was set by hand or by DHCP is lost at the next boot
   [ "$(head -n 1 /etc/hostname 2>/dev/null)" = "$(cat /proc/sys/kernel/hostname)" ] || heading transient-name
   section machine-id /etc/machine-id
   section product-uuid /sys/class/dmi/id/product_uuid
@@ -29,7 +30,7 @@ verb_facts() {
   section udp /proc/net/udp
   section udp6 /proc/net/udp6
   section selinux /sys/fs/selinux/enforce
-  # a package that was removed leaves it
+  # the file remains after the package is removed
   ! command -v ufw >/dev/null || section ufw /etc/ufw/ufw.conf
   section ssh-ed25519 /etc/ssh/ssh_host_ed25519_key.pub
   section ssh-ecdsa /etc/ssh/ssh_host_ecdsa_key.pub
@@ -50,14 +51,14 @@ verb_facts() {
   heading cpu-flags && grep -m 1 '^flags' /proc/cpuinfo 2>/dev/null
   proxies
   heading space && timeout 5 df -P -k 2>/dev/null
-  # by their names: without them df leaves out what is mounted twice, and says nothing while a share of another machine does not answer
+  # with explicit paths: otherwise df omits devices that are mounted twice, and hangs on an unresponsive network share
   timeout 5 df -P -k $(sed -n 's,^/dev/[^ ]* \(/[^ \\]*\) .*,\1,p' /proc/mounts) 2>/dev/null
   heading cards && cards
   heading addresses && ip -o -4 addr show 2>/dev/null
   heading firewalls && systemctl show -p Id -p ActiveState firewalld.service ufw.service nftables.service iptables.service netfilter-persistent.service 2>/dev/null
   heading resolver
   for file in /run/systemd/resolve/resolv.conf /etc/resolv.conf; do
-    # a service that was stopped leaves its file until the next boot
+    # the file of a stopped systemd-resolved remains until the next boot
     case $file in /run/*) systemctl -q is-active systemd-resolved.service 2>/dev/null || continue ;; esac
     [ ! -r "$file" ] || { echo "$file" && head -c 65536 "$file" && break; }
   done
@@ -95,7 +96,7 @@ heading() { printf '\n%s %s\n' "$mark" "$1"; }
 
 section() { [ ! -r "$2" ] || { heading "$1" && head -c 262144 "$2"; }; } 2>/dev/null
 
-# What is asked only of a host that belongs to no cluster yet, because it takes processes or time.
+# Facts that are expensive to collect, and only needed for a host that is not in a cluster yet.
 new_host() {
   heading page-size && getconf PAGESIZE
   heading kernel-options && { cat "/boot/config-$(uname -r)" || gzip -dc /proc/config.gz; } |
@@ -116,8 +117,8 @@ new_host() {
   done
 } 2>/dev/null
 
-# PATH: what dd says of small writes that each wait for the disk, as etcd's do, where that directory will be. It stops after a second.
-# The file loses its name first, so that nothing stays.
+# PATH: prints dd's statistics for small synchronous writes like etcd's, on the file system of that future directory. It stops after a
+# second. The file is unlinked first, so that nothing is left behind.
 synced_writes() (
   above=$1
   while [ ! -d "$above/" ]; do above=${above%/*}; done
@@ -125,8 +126,8 @@ synced_writes() (
     timeout --foreground -s INT 1 dd if=/dev/zero of=/proc/self/fd/5 bs=2300 count=50 oflag=dsync 2>&1
 )
 
-# Whether this kernel has the module $1 neither built in nor in a file, or somebody has forbidden to load it (`install MODULE /bin/false`).
-# Where there are no files at all, nobody can tell.
+# Whether the kernel module $1 is neither built in nor installed, or is disabled (`install MODULE /bin/false`). Without /lib/modules this is
+# unknown, and the result is false.
 lacks() {
   [ ! -d "/sys/module/$1" ] && [ -d "/lib/modules/$(uname -r)" ] && command -v modprobe >/dev/null || return
   case $(modprobe -n -v "$1" 2>/dev/null || echo install /false) in
@@ -135,7 +136,7 @@ lacks() {
   esac
 }
 
-# The devices with an XFS that was made with ftype=0, each once however often it is mounted.
+# Lists the devices with an XFS that was created with ftype=0, each only once.
 no_file_types() {
   asked=$nl
   while read -r device path type _; do
@@ -147,7 +148,7 @@ no_file_types() {
   done </proc/mounts
 } 2>/dev/null
 
-# The proxy variables that systemd gives to every unit, and those of a login: what the helper inherited, and what a shell's profile sets.
+# The proxy variables that systemd passes to every unit, and those of a login: inherited by the helper, or set in a shell profile.
 proxies() {
   ! manager=$(systemctl show-environment) || { heading systemd-proxies && printf '%s\n' "$manager" | without_credentials; }
   heading login-proxies
@@ -157,7 +158,7 @@ proxies() {
   set -f
 } 2>/dev/null
 
-# Prints NAME=HOST:PORT for each line that sets a proxy. What comes before an @ is a user and a password, and does not leave the host.
+# Prints NAME=HOST:PORT for each line that sets a proxy. The credentials before an @ never leave the host.
 without_credentials() {
   while read -r name; do
     value=${name#*=} name=${name%%=*}
@@ -169,7 +170,7 @@ without_credentials() {
   done
 }
 
-# NAME FLAGS MTU MAC STATE DRIVER of each network card.
+# NAME FLAGS MTU MAC STATE DRIVER of each NIC.
 cards() {
   set +f
   for card in /sys/class/net/*; do
@@ -184,7 +185,7 @@ cards() {
   set -f
 }
 
-# Makes the network look for who has the address $1: by ping, or without one by a datagram to the discard port.
+# Triggers an ARP lookup of the address $1: by ping, or if ping is missing, by a datagram to the discard port.
 call() {
   if command -v ping; then
     ping -c 1 -W 1 "$1" && true >"$run/answered.$$.$1"
@@ -194,8 +195,8 @@ call() {
   fi
 } >/dev/null 2>&1
 
-# PATH...: a line + or - each; for those that exist `TYPE-AND-MODE SIZE UID GID CTIME DEVICE.INODE MTIME` and a line with the digest,
-# the link's target or -; where that is ?, the digest comes in sha256sum's lines at the end.
+# PATH...: prints + or - for each path. Then, for each existing one, `TYPE-AND-MODE SIZE UID GID CTIME DEVICE.INODE MTIME` and a line with
+# the digest, the link's target or -. If that line is ?, the digest follows in sha256sum's output at the end.
 verb_paths() {
   for path; do
     shift
@@ -230,8 +231,8 @@ verb_paths() {
   [ $# -eq 0 ] || sha256sum "$@"
 }
 
-# Sets $digest to that of the large file $1 whose `DEVICE.INODE MTIME` is $2: a file that is still the same is not read again. What
-# is known goes with a reboot: after a power cut a file may be shorter than what was written, and look the same.
+# Sets $digest for the large file $1 whose `DEVICE.INODE MTIME` is $2. Digests of unchanged files are cached. A reboot clears the cache,
+# because a power cut may truncate a file without changing these attributes.
 digest_of() {
   known=$run/digests/${2%% *}
   if [ -f "$known" ] && IFS= read -r digest <"$known" && [ "${digest#* }" = "$2" ]; then
@@ -241,21 +242,21 @@ digest_of() {
   fi
 }
 
-# PATH MAX [FROM]: MAX bytes of a file at most, from its beginning or from the byte FROM on. Status 4: there is none.
+# PATH MAX [FROM]: prints at most MAX bytes of a file, starting at the offset FROM. Status 4: the file does not exist.
 verb_read() {
   [ -e "$1" ] || return 4
   if [ $# -eq 2 ]; then head -c "$2" "$1"; else dd if="$1" bs=65536 iflag=skip_bytes,count_bytes skip="$3" count="$2" status=none; fi
 }
 
-# KEY/AS/PATH...: a line =VALUE or - each.
+# KEY/AS/PATH...: prints =VALUE for each sysctl, or - if it does not exist.
 verb_sysctls() {
   for key; do
-    # not by read, which some shells do byte by byte: the kernel gives a setting in one piece or not at all
+    # not `read`, which reads byte by byte in some shells: the kernel returns a sysctl only in a single read
     if value=$(cat "/proc/sys/$key" 2>/dev/null); then printf '=%s\n' "$value"; else echo -; fi
   done
 }
 
-# MODULE...: a line loaded, built-in or missing each; underscores, as the kernel has them.
+# MODULE...: prints loaded, built-in or missing for each. Names must have underscores, as in the kernel.
 verb_modules() {
   built_in=
   for module; do
@@ -264,7 +265,7 @@ verb_modules() {
       continue
     fi
     [ -n "$built_in" ] || built_in=$(cat "/lib/modules/$(uname -r)/modules.builtin" /proc/filesystems 2>/dev/null)
-    # a kernel without modules.builtin still shows a file system, or the settings of br_netfilter
+    # without modules.builtin, /proc still shows a file system or br_netfilter's sysctls
     case $module:$built_in$nl in
       *"/$module.ko"* | *"	$module$nl"*) echo built-in ;;
       br_netfilter:*) if [ -d /proc/sys/net/bridge ]; then echo built-in; else echo missing; fi ;;
@@ -273,7 +274,7 @@ verb_modules() {
   done
 }
 
-# UNIT...: a line with the stamp of its last start by Barque or - each, then systemd's properties.
+# UNIT...: prints for each unit the stamp of its last start by Barque or -, and then systemd's properties.
 verb_units() {
   for unit; do
     stamp=
@@ -283,10 +284,10 @@ verb_units() {
   TZ=UTC systemctl show -p Id -p LoadState -p ActiveState -p SubState -p UnitFileState -p ActiveEnterTimestamp -p ExecMainStartTimestamp -p Job -- "$@"
 }
 
-# SECONDS ARGV...: a short command; unless a resource is applied by it, a read-only one. Most are written in Go, and kubectl spends a fifth of
-# its short life collecting garbage unless its heap may grow (https://go.dev/doc/gc-guide#GOGC).
+# SECONDS ARGV...: runs a short command, which is read-only unless it applies a resource. Most are written in Go, and kubectl spends a fifth
+# of its run time on garbage collection unless its heap may grow (https://go.dev/doc/gc-guide#GOGC).
 verb_run() {
-  # what kubectl would say after a tenth of a second; it is asked so on every node that has not joined yet
+  # prints kubectl's own error without the 0.1 s to start it; this happens on every node that has not joined yet
   if [ "${2##*/} ${3-}" = 'kubectl --kubeconfig' ] && [ -x "$2" ] && [ ! -e "${4-}" ]; then
     echo "error: stat $4: no such file or directory" >&2
     return 1

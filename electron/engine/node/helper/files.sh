@@ -1,6 +1,7 @@
 # Files.
 
-# PATH: keeps what stood at the path before Barque first changed it, with its mode, where only root comes; or that nothing stood there.
+# PATH: before Barque's first change, backs up the file with its mode in a directory that only root can read, or records that it did not
+# exist.
 keep() {
   kept=$state/before/kept$1 none=$state/before/none$1
   if [ -e "$kept" ] || [ -L "$kept" ] || [ -e "$none" ]; then return 0; fi
@@ -11,14 +12,14 @@ keep() {
   fi
 }
 
-# PATH WHAT: keeps what Barque has put there, so that it is known again: a digest, or `-> ` and where a link leads. Without WHAT only a part
-# of it is Barque's.
+# PATH WHAT: records what Barque wrote, so that later changes are detected: a digest, or `-> ` and a link's target. WHAT is empty if Barque
+# manages only a part of the file.
 own() {
   put=$state/before/own$1
   if [ -n "$2" ]; then mkdir -p "${put%/*}" && printf '%s\n' "$2" >"$put"; else rm -f "$put"; fi
 }
 
-# PATH: what is there, as `own` writes it.
+# PATH: prints the current digest or link target, in the format of `own`.
 fingerprint() {
   if [ -L "$1" ]; then
     printf '%s %s\n' '->' "$(readlink "$1")"
@@ -27,12 +28,12 @@ fingerprint() {
   fi
 }
 
-# PATH: gives it the label that SELinux wants there. With that of the store, systemd starts no program.
+# PATH: restores its SELinux label. systemd does not start a binary that has the label of the blob store.
 label() { ! command -v restorecon >/dev/null || restorecon -F "$1" 2>/dev/null || :; }
 
 parent() { [ -d "${1%/*}/" ] || directory "${1%/*}"; }
 
-# PATH: makes a directory and those above it; which were made outside of Barque's own is kept.
+# PATH: creates a directory and its parents, and records those that were created outside of Barque's own directories.
 directory() {
   missing=$1
   while [ -n "$missing" ] && [ ! -e "$missing" ]; do
@@ -45,11 +46,11 @@ directory() {
   (umask 022 && mkdir -p "$1/")
 }
 
-# FILE: on the disk. `sync FILE` syncs every file system where coreutils are older than 8.24.
+# FILE: calls fsync on it. With coreutils older than 8.24, `sync FILE` would sync every file system.
 on_disk() { dd if=/dev/null of="$1" bs=1 conv=notrunc,fsync 2>/dev/null || sync; }
 
-# PATH MODE SIZE keep|own|secret DIGEST + payload: the file with this content, at once or not at all; what it replaces is kept where
-# `keep` says so. With a DIGEST other than -, only where what stands there has it. Barque's own files are not synced one by one: what a power cut takes, the next run finds missing.
+# PATH MODE SIZE keep|own|secret DIGEST + payload: writes the file atomically. With `keep`, the old file is backed up. With a DIGEST other
+# than -, the old file must have that digest. Barque's own files are not synced: the next run restores what a power cut loses.
 verb_put() {
   [ ! -d "$1" ] || { echo "$1 is a directory" >&2 && return 1; }
   parent "$1" || return
@@ -71,7 +72,7 @@ verb_link() {
   parent "$1" && { [ "$3" != keep ] || { keep "$1" && own "$1" "-> $2"; }; } && ln -sfn "$2" "$1"
 }
 
-# PATH keep|own|secret: a whole directory only where it is Barque's own.
+# PATH keep|own|secret: removes a file. Only Barque's own directories are removed recursively.
 verb_remove() {
   case $1 in
     "$state"/?* | /opt/barque/blobs) rm -rf "$1" ;;
@@ -79,19 +80,19 @@ verb_remove() {
   esac
 }
 
-# HEX, or DIRECTORY/HEX for another store than the usual one: sets $blob to the file and $hex to its digest.
+# HEX, or DIRECTORY/HEX for a blob store other than the default: sets $blob to the file and $hex to its digest.
 locate() {
   case $1 in /*) blob=$1 ;; *) blob=$state/blobs/$1 ;; esac
   hex=${blob##*/}
 }
 
-# SIZE gzip|none HEX [STORED] + payload: a file for the store, which has the digest HEX once it is decompressed. With STORED, it is
-# made of that one, which the usual store has, and the payload is empty.
+# SIZE gzip|none HEX [STORED] + payload: stores a blob whose decompressed digest is HEX. With STORED, the source is that blob of the default
+# store, and the payload is empty.
 verb_blob() {
   locate "$3"
   new=${blob%/*}/.$$
   [ -d "${blob%/*}" ] || { parent "${blob%/*}" && mkdir -p "${blob%/*}"; } || return
-  # hashed afterwards, from memory: that costs less than handing it from one process to the next
+  # hashing afterwards from the page cache is cheaper than piping through another process
   case $2${4:+ stored} in
     none) receive "$1" ;;
     gzip) receive "$1" | decompress ;;
@@ -104,7 +105,7 @@ verb_blob() {
   return 1
 }
 
-# Its input is in gzip's format. A zstd that was built with zlib reads that in little more than half of gzip's time.
+# Decompresses gzip from stdin. A zstd that was built with zlib needs little more than half of gzip's time.
 decompress() {
   case $(zstd -vV </dev/null 2>&1) in
     *supports:*gzip*) zstd -dc ;;
@@ -112,19 +113,19 @@ decompress() {
   esac
 }
 
-# The digest of its input, a space and more; to be called in a subshell, whose end it is. For large files: openssl is five times as fast.
+# Prints the SHA-256 of stdin, a space and more. It uses exec, so call it in a subshell. For large files openssl is five times as fast.
 sum() {
   ! command -v openssl >/dev/null || exec openssl dgst -sha256 -r
   exec sha256sum
 }
 
-# FROM TO: another name in the same file system.
+# FROM TO: renames within one file system.
 verb_move() {
   if [ -e "$2" ] || [ -L "$2" ]; then echo "$2 exists" >&2 && return 1; fi
   mv "$1" "$2" && { sync "${2%/*}" 2>/dev/null || :; }
 }
 
-# PATH HEX keep|own|secret MODE: a file from the store, as a second name of it where it can be.
+# PATH HEX keep|own|secret MODE: installs a blob, as a hard link if possible.
 verb_install() {
   [ ! -d "$1" ] || { echo "$1 is a directory" >&2 && return 1; }
   new=${1%/*}/.barque.$$
@@ -136,7 +137,7 @@ verb_install() {
   return $failed
 }
 
-# PATH HEX: what digest_of will find.
+# PATH HEX: caches the digest for digest_of.
 remember() {
   same=$(stat -c '%d.%i %y' "$1") && { [ -d "$run/digests" ] || mkdir -p "$run/digests"; } && printf '%s %s\n' "$2" "$same" >"$run/digests/${same%% *}"
 }

@@ -5,8 +5,8 @@ verb_images() { [ ! -S "$1" ] || timeout "$2" ctr -a "$1" -n k8s.io images ls; }
 
 verb_content() { [ ! -S "$1" ] || timeout "$2" ctr -a "$1" -n k8s.io content ls -q; }
 
-# SIZE SOCKET PIECE... + payload: an OCI archive, imported unpacked and pinned. A piece is so many bytes of the payload, or /HEX: a
-# file of the store. Without --local it would go through containerd's transfer service, which takes half as much processor time again.
+# SIZE SOCKET PIECE... + payload: imports an OCI archive, and unpacks and pins its images. A piece is a number of payload bytes, or /HEX for
+# a stored blob. Without --local the import would use containerd's transfer service, which takes 50 % more CPU time.
 verb_import() {
   said=$run/import.$$ socket=$2
   shift 2
@@ -17,7 +17,7 @@ verb_import() {
     esac || break
   done | ctr -a "$socket" -n k8s.io images import --local --label io.cri-containerd.pinned=pinned - >"$said" 2>&1
   failed=$?
-  # containerd does not sync what it unpacks: after a power cut its files would be empty, and still count as there
+  # containerd does not sync what it unpacks: after a power cut the files would be empty, but the image would count as present
   if [ $failed -eq 0 ]; then sync </dev/null >/dev/null 2>&1 & else tail -c 4096 "$said" >&2; fi
   rm -f "$said"
   return $failed

@@ -1,7 +1,7 @@
-# The lease: one operator at a time. A master's own renewal takes it too (shared/templates/auto-renewal.ts).
+# The host's lease admits one operator at a time. Automatic certificate renewal takes it too (shared/templates/auto-renewal.ts).
 
-# take OWNER RUN WHO | drop OWNER RUN | show. Each lease is a file with a number higher than the last: making it is what decides.
-# Where there is a holder, its OWNER, RUN and WHO, `alive|busy|gone` and the process of its session are printed, a line each. Status 3: refused.
+# take OWNER RUN WHO | drop OWNER RUN | show. Each lease is a file with the next higher number; whoever creates that file wins. If there is
+# a holder, prints one line each for its OWNER, RUN, WHO, `alive|busy|gone` and its session's PID. Status 3: refused.
 verb_lease() {
   leases=$run/leases
   mkdir -p "$leases" || return
@@ -11,7 +11,7 @@ verb_lease() {
       until held_by_other "$2" "$3"; do
         printf '%s\n' "$2" "$3" "$4" "$operator" "$since" >"$leases/.$$" && ln "$leases/.$$" "$leases/$((last + 1))" 2>/dev/null && {
           rm -f "$leases/.$$" "$leases/$last"
-          # The renewal script of an earlier version takes no lease. It begins no turn from now on, but may be in one.
+          # The renewal script of an earlier version takes no lease. It starts no renewal from now on, but one may be in progress.
           { [ -d "$run/renewal" ] && active renewal; } || return 0
           printf '%s\n' renewal unit barque-renewal.service alive 0
           return 3
@@ -33,7 +33,7 @@ verb_lease() {
   esac
 }
 
-# OWNER RUN: whether another run has it; an owner may take what its own dead run has left.
+# OWNER RUN: whether another run holds the lease. An owner may take over from its own dead run.
 held_by_other() {
   holder
   case $life in
@@ -43,7 +43,7 @@ held_by_other() {
   esac
 }
 
-# Sets $last, $owner, $holder (its run), $who and $life: free, alive (its connection is), busy (only its commands are), gone.
+# Sets $last, $owner, $holder (its run), $who and $life: free, alive (connected), busy (disconnected, but its commands still run) or gone.
 holder() {
   last=0 owner= holder= who= witness= begun= life=free
   set +f
@@ -67,8 +67,8 @@ holder() {
   return 0
 }
 
-# Sets $operator and $since to the process that stands for the operator and its start: the nearest one above that is no shell and no sudo. It is the
-# SSH session's and ends with it, whatever a helper below is still busy with.
+# Sets $operator and $since to the PID and start time of the nearest ancestor that is neither a shell nor sudo. That process belongs to the
+# SSH session and exits with it, even if a helper process is still busy.
 witness() {
   operator=$$
   while process "$operator"; do
@@ -81,7 +81,7 @@ witness() {
   process "$operator" && since=$started
 }
 
-# PID: sets $name, $above (its parent) and $started, from /proc; a name may hold spaces and parentheses.
+# PID: sets $name, $above (its parent) and $started from /proc. A name may contain spaces and parentheses.
 process() {
   { IFS= read -r stat <"/proc/$1/stat"; } 2>/dev/null || return
   name=${stat#*\(} && name=${name%)*}

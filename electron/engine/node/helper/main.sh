@@ -1,4 +1,4 @@
-# Here it begins; a script that arrives cut off does nothing.
+# The entry point. It comes last, so that a truncated script does nothing.
 
 main() {
   unset IFS
@@ -22,7 +22,7 @@ main() {
   IFS= read -r line && set -- $line && decode "$1" && state=$token && decode "$2" && run=$token && decode "$3" && PATH=$token || return
   HOME=$run # what kubectl caches goes there
   export PATH HOME
-  # others may pass, but see nothing: runc comes through here as the user of a pod's own namespace
+  # others may traverse but not list it: runc needs access as the user of a pod's user namespace
   [ -d "$run" ] || { mkdir -p "$run" && chmod 711 "$run"; }
   [ -d "$run" ] && echo "barque-node 1 $(id -u)" && serve
 }

@@ -1,20 +1,20 @@
-# barque-node: the side of Barque that runs on a host. POSIX sh (dash, bash, busybox ash) with coreutils or busybox and systemd.
+# barque-node: the helper that runs on a host. Needs POSIX sh (dash, bash, busybox ash), coreutils or busybox, and systemd.
 #
-# The files of this folder are one script (helper-text.ts). It is read from stdin by the loader (loader.ts), runs as root for as long as
-# its channel is open, and leaves nothing behind but what it was asked for. The first line it reads names its directories (STATE RUN) and
-# the PATH of what it starts; then it answers requests until the end of its input or `bye`:
+# The files of this folder form one script, which the loader reads from stdin (both in helper-text.ts). It runs as root while its channel is
+# open, and leaves only the requested changes behind. Its first input line names its directories (STATE RUN) and the PATH for commands. Then
+# it answers requests until EOF or `bye`:
 #
-#   request   ID VERB ARGUMENT...        and, after put, blob, import and relay, a payload of as many bytes as their argument SIZE says
+#   request   ID VERB ARGUMENT...        and, after put, blob, import and relay, a payload of SIZE bytes
 #   answer    base64 lines of stdout, then, if anything was written to stderr, `-` and base64 lines of that, then `. ID STATUS`
 #
-# An argument's characters outside of [A-Za-z0-9_./:=@,+-] are octal escapes (\0ooo); `%` is an empty argument. Arguments are data:
-# they are decoded into "$@" and never evaluated. Each verb runs in a subshell, so that its variables are its own. After a verb with
-# a payload has failed, the input is out of step: the helper ends, and the client opens another channel.
+# Characters outside of [A-Za-z0-9_./:=@,+-] are sent as octal escapes (\0ooo); `%` is an empty argument. Arguments are data: they are
+# decoded into "$@" and never evaluated. Each verb runs in a subshell, so that its variables are local. After a verb with a payload has
+# failed, the input is out of sync: the helper exits, and the client opens another channel.
 
 nl='
 '
 
-# Sets $token to what the encoded argument $1 says; forks only where there is something to decode.
+# Sets $token to the decoded argument $1. Forks only if it contains escapes.
 decode() {
   case $1 in
     %) token= ;;
@@ -52,14 +52,14 @@ serve() {
   done
 }
 
-# Runs the verb and writes its answer; sets $status. What it starts inherits neither the protocol's input nor its output.
+# Runs the verb and writes its answer; sets $status. Child processes do not inherit the protocol's descriptors.
 answer() {
   status=$({ { "verb_$verb" "$@" 2>"$errors" 3>&- 4>&-; echo $? >&3; } | base64 3>&- >&4; } 3>&1)
   status=${status:-255}
   end
 }
 
-# The same for a verb that prints nothing: without the processes that would carry what it prints.
+# Like `answer`, for a verb that prints nothing. It saves the processes that encode the output.
 silent() {
   ("verb_$verb" "$@") >/dev/null 2>"$errors" 4>&-
   status=$?
@@ -74,5 +74,5 @@ end() {
   printf '. %s %s\n' "$id" "$status"
 }
 
-# Copies the $1 bytes of the request's payload to stdout, and reads not a byte of the next request.
+# Copies the $1 bytes of the payload to stdout, without reading into the next request.
 receive() { dd bs=65536 count="$1" iflag=fullblock,count_bytes status=none; }

@@ -1,6 +1,6 @@
-# Distribution: blobs come from the node before and go on to the next while they arrive.
+# Relaying: a node receives blobs from the previous node of a chain, and streams them to the next.
 
-# [TOKEN]: `HEX SIZE` of each file in the store, `HEX.part SIZE` of each that is not complete; `ready` where the relay TOKEN can be fed.
+# [TOKEN]: prints `HEX SIZE` for each stored blob, `HEX.part SIZE` for each partial one, and `ready` if the relay TOKEN can receive.
 verb_stored() {
   [ -z "${1-}" ] || [ ! -p "$run-relay.$1" ] || echo ready
   cd "$state/blobs" 2>/dev/null || return 0
@@ -8,7 +8,7 @@ verb_stored() {
   stat -c '%n %s' -- * 2>/dev/null || :
 }
 
-# USER: takes back what relays that were cut off have left here; then says whether this host `receives` and `sends` blobs.
+# USER: cleans up after interrupted relays, and then prints whether this host `receives` and `sends` blobs.
 verb_relays() {
   end_relays
   set +f
@@ -20,8 +20,8 @@ verb_relays() {
   ! command -v setsid >/dev/null || ! command -v ssh >/dev/null || echo sends
 }
 
-# USER: sets $keys to the file with the keys that log in as that user, $owner, and $keeper: the user too, unless the way to the file is root's
-# alone, as that to a place that the administrator has chosen.
+# USER: sets $keys to the user's authorized_keys file, $owner to the user's UID:GID, and $keeper to the UID:GID that edits the file. That is
+# the user, unless root owns every parent directory, as with an AuthorizedKeysFile that the administrator has configured.
 keys_of() {
   entry=$({ getent passwd "$1" || grep -F "$1:" /etc/passwd | head -n 1; } 2>/dev/null)
   home=${entry%:*} && home=${home##*:}
@@ -34,13 +34,12 @@ keys_of() {
   case $keys in /*) ;; *) keys=$home/$keys ;; esac
   way=${keys%/*} keeper=0:0
   while [ -n "$way" ]; do
-    # a link and what it leads to may have different owners
+    # a symlink and its target may have different owners
     case $(stat -c %u "$way" 2>/dev/null)$(stat -L -c %u "$way" 2>/dev/null) in '' | 00) way=${way%/*} ;; *) way= keeper=$owner ;; esac
   done
 }
 
-# SCRIPT sh ARGUMENT...: runs it as $keeper, who inherits nothing that root has open. Where a user may have planted links, root would
-# follow them.
+# SCRIPT sh ARGUMENT...: runs the script as $keeper, without root's open descriptors. Root would follow symlinks that the user has planted.
 as_keeper() {
   if [ "$keeper" = 0:0 ]; then
     sh -c "$@"
@@ -49,7 +48,7 @@ as_keeper() {
   fi </dev/null 3>&- 4>&- 5<&- 6<&- 7>&-
 }
 
-# FILE LINE: adds the line; where there was no file, or no directory for it either, it says so at its end.
+# FILE LINE: appends the line. A suffix on the line records whether the file, or also its directory, had to be created.
 add_line='umask 077
 if [ -L "$1" ] || { [ -e "$1" ] && [ ! -f "$1" ]; }; then echo "$1 is no file" >&2 && exit 1; fi
 made=
@@ -59,7 +58,7 @@ mkdir -p "${1%/*}" || exit
 [ ! -s "$1" ] || [ -z "$(tail -c 1 "$1")" ] || echo >>"$1"
 printf "%s\n" "$2$made" >>"$1"'
 
-# FILE PATTERN: takes such lines out of it; the file and its directory too where they were made for one.
+# FILE PATTERN: removes matching lines, and the file and its directory if they were created for such a line.
 drop_lines='[ -f "$1" ] && [ ! -L "$1" ] && grep -q "$2" "$1" || exit 0
 made=$(grep "$2" "$1" | sed -n "s/.*-made/made/p")
 new=$1.barque.$$
@@ -67,7 +66,7 @@ rm -f "$new" && cp -p "$1" "$new" && { grep -v "$2" "$1" >"$new" || [ $? -eq 1 ]
 [ -z "$made" ] || [ -s "$1" ] || rm -f "$1" || exit
 case $made in *both*) rmdir "${1%/*}" 2>/dev/null || : ;; esac'
 
-# FROM KEY: lets who comes from there with that key feed the pipe $feed, and nothing else. After half a day it is worth nothing.
+# FROM KEY: authorizes this key, from these addresses, only for writing to the fifo $feed. The entry expires after 12 hours.
 trust() {
   expiry=
   case $({ ssh -V || sshd -V; } 2>&1) in
@@ -79,10 +78,10 @@ trust() {
   [ "$keeper" = "$owner" ] || ! grep -q " barque-relay-$token-made" "$keys" || chown -h "$owner" "$keys"
 }
 
-# TOKEN: takes that line back.
+# TOKEN: removes the entry that `trust` added.
 untrust() { as_keeper "$drop_lines" sh "$keys" " barque-relay-$1\(-made\(-both\)\{0,1\}\)\{0,1\}\$"; }
 
-# Ends the relays but $dir's and waits until they have taken back what is theirs: two must not write the same part.
+# Stops all relays except that of $dir and waits for their cleanup, because two relays must not write the same partial blob.
 end_relays() {
   set +f
   for other in "$run"/relay.*; do
@@ -97,9 +96,9 @@ end_relays() {
   set -f
 }
 
-# SIZE TOKEN [USER FROM KEY] + payload: takes the files that the list `items` in relay.TOKEN names, and hands them on. The payload
-# is a byte that says that all are ready, and where no USER is to feed this host, the bytes. The end of the input ends it.
-# Status 20: the next host does not take it. 21: this one cannot. 22: what came ended too soon.
+# SIZE TOKEN [USER FROM KEY] + payload: receives and forwards the blobs that relay.TOKEN/items lists. The payload is one byte that signals
+# that all hosts are ready. Without USER this is the first host, and the blobs follow in the payload. EOF on stdin stops the relay. Status
+# 20: the next host does not accept data. 21: this host failed. 22: the input ended too soon.
 verb_relay() {
   dir=$run/relay.$2
   mkdir -p "$dir" && printf '%s\n' "$script" >"$dir/helper" || return 21
@@ -108,7 +107,7 @@ verb_relay() {
   wait $!
 }
 
-# In a session of its own, so that all of it can be ended, and what it has changed is taken back, whoever dies.
+# Runs in its own session, so that all its processes can be stopped together and its cleanup runs even if the helper dies.
 relay() {
   state=$1 run=$2 PATH=$3 token=$5 dir=$2/relay.$5 feed=$2-relay.$5 blobs=$1/blobs user=${6-}
   HOME=$run
@@ -136,12 +135,12 @@ leave() {
   rm -rf "$feed" "$dir"
 }
 
-# Moves the items, in their order, from fd 6 to the store and to fd 7.
+# Copies the items in order from fd 6 to the blob store and to fd 7.
 pump() {
   hop= settling=
   if [ -f "$dir/config" ]; then
     mkfifo "$dir/out" || return 21
-    # a command only where sshd's own settings replace that of the key: a shell would take the blobs for commands
+    # `false` runs only if sshd's settings override the key's forced command; a shell would execute the blobs as commands
     ssh -F "$dir/config" next false <"$dir/out" >/dev/null 2>"$dir/said" 5<&- &
     hop=$!
     exec 7>"$dir/out"
@@ -158,7 +157,7 @@ pump() {
   [ -z "$hop" ] || wait $hop || { tail -n 5 "$dir/said" >&2 && return 20; }
 }
 
-# HEX FROM SIZE wire|store take|pass on|end: one file from the byte FROM on.
+# HEX FROM SIZE wire|store take|pass on|end: transfers one blob, starting at the offset FROM.
 move() {
   part=$blobs/$1.part
   case $5,$2 in
@@ -178,7 +177,7 @@ move() {
 
 bytes_of() { if [ "$4" = store ]; then tail -c "+$(($2 + 1))" "$blobs/$1"; else receive $(($3 - $2)) <&6; fi; }
 
-# HEX: a part that is whole is the file, if its digest says so.
+# HEX: verifies the digest of a fully received blob, and gives it its final name.
 settle() {
   digest=$(sum <"$blobs/$1.part") && digest=${digest%% *}
   if [ "$digest" = "$1" ]; then

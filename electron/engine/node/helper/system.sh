@@ -1,9 +1,9 @@
-# The system.
+# Sysctls, kernel modules, swap, the hostname and systemd units.
 
 # KEY/AS/PATH VALUE
 verb_sysctl() { verb_note "$1" && printf '%s\n' "$2" >"/proc/sys/$1"; }
 
-# KEY/AS/PATH...: keeps what these settings are before Barque or Kubernetes first changes them.
+# KEY/AS/PATH...: saves the values of these sysctls before Barque or Kubernetes first changes them.
 verb_note() {
   noted=$state/before/settings
   mkdir -p "${noted%/*}" && true >>"$noted" || return
@@ -14,13 +14,13 @@ verb_note() {
 
 verb_modprobe() { modprobe "$1"; }
 
-# Swap off; systemd learns which of its units were masked before.
+# Turns swap off, and reloads systemd so that it sees the swap units that were masked before.
 verb_swapoff() { swapoff -a && { [ ! -d /run/systemd/system ] || systemctl daemon-reload; }; }
 
-# The name now; /etc/hostname keeps it.
+# Sets the transient hostname; /etc/hostname makes it persistent.
 verb_hostname() { printf '%s\n' "$1" >/proc/sys/kernel/hostname; }
 
-# UNIT start|enable STAMP; UNIT stop: not now, but with the host; UNIT remove: stopped, not started with the host, its file gone.
+# UNIT start|enable STAMP. UNIT stop: stops the unit, which stays enabled. UNIT remove: stops and disables it, and deletes its file.
 verb_service() {
   if [ "$2" = stop ]; then
     systemctl stop "$1"
@@ -28,7 +28,7 @@ verb_service() {
   fi
   if [ "$2" = remove ]; then
     unit=/etc/systemd/system/$1
-    # what is left of one whose file is gone is taken along
+    # also cleans up a unit whose file is already gone
     systemctl --no-reload disable "$1" || [ ! -e "$unit" ] || return
     systemctl stop "$1" && rm -f "$unit" "$run/stamps/$1" && systemctl daemon-reload || return
     systemctl reset-failed "$1" 2>/dev/null
@@ -36,16 +36,17 @@ verb_service() {
   fi
   before=$(systemctl is-enabled "$1" 2>/dev/null)
   mkdir -p "$run/stamps" && systemctl --no-reload enable "$1" || return
-  # systemd tells a changed file only by its time, so it is believed only about a new unit
+  # systemd detects a changed file only by its mtime, so NeedDaemonReload is trusted only for a new unit
   { [ "$before" = disabled ] && reload_can_wait "$1"; } || systemctl daemon-reload || return
   [ "$2" = start ] || return 0
   systemctl reset-failed "$1" 2>/dev/null
-  # without waiting: etcd may take until others are there, and a channel is not to be kept for that
+  # --no-block: etcd may wait for other members, which must not occupy a channel
   systemctl restart --no-block "$1" && printf '%s\n' "$3" >"$run/stamps/$1"
 }
 
-# UNIT: systemd reads a new unit when it is first named, and a reload of all units takes a third of a second. Until then it only does not know
-# who wants the unit. That can wait if only the boot wants it, and if kubeadm is still to come, which reloads before it starts the kubelet.
+# UNIT: whether daemon-reload, which takes a third of a second, can be skipped. systemd loads a new unit on first use, and until a reload
+# only misses the dependencies on it. That is harmless if only multi-user.target wants it and kubeadm has yet to run, since kubeadm reloads
+# before it starts the kubelet.
 reload_can_wait() {
   ! systemctl -q is-active kubelet.service && systemctl cat -- "$1" | grep -qx WantedBy=multi-user.target || return
   shown=$(systemctl show -p LoadState -p ActiveState -p UnitFileState -p FragmentPath -p NeedDaemonReload -- "$1") || return

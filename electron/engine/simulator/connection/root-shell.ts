@@ -1,5 +1,5 @@
 import type { Readable, Writable } from 'node:stream';
-import { loader } from '../../node/loader.ts';
+import { loader } from '../../node/helper-text.ts';
 import { serveHelper } from '../helper/serve.ts';
 import type { ConnectedHost } from '../helper/helper.ts';
 import { Input } from '../helper/wire.ts';

@@ -13,11 +13,11 @@ import { readRecord } from '../record.ts';
 /** The folder of a backup in its workspace. */
 export const folderOf = ({ dir }: Pick<Workspace, 'dir'>, name: string): string => join(dir, 'backups', backupName.parse(name));
 
-const aboutFile = 'backup.json';
+const metadataFile = 'backup.json';
 
 /** Reads a finished backup; undefined if there is none of that name. @throws {ProblemError} `workspace.*` */
 export const readBackup = (workspace: Pick<Workspace, 'dir'>, name: string): Promise<Backup | undefined> =>
-  readOwnJson(join(folderOf(workspace, name), aboutFile), backup);
+  readOwnJson(join(folderOf(workspace, name), metadataFile), backup);
 
 /** The finished backups of a workspace, oldest first. @throws {ProblemError} `workspace.*` */
 export async function listBackups(workspace: Pick<Workspace, 'dir'>): Promise<Backup[]> {
@@ -27,14 +27,14 @@ export async function listBackups(workspace: Pick<Workspace, 'dir'>): Promise<Ba
     throw unusable(folder, error);
   });
   const names = entries.flatMap((entry) => (entry.isDirectory() ? [entry.name] : []));
-  const known = names.filter((name) => backupName.safeParse(name).success).sort();
-  const read = await Promise.all(known.map((name) => readBackup(workspace, name)));
-  return read.filter((one) => one !== undefined);
+  const validNames = names.filter((name) => backupName.safeParse(name).success).sort();
+  const backups = await Promise.all(validNames.map((name) => readBackup(workspace, name)));
+  return backups.filter((one) => one !== undefined);
 }
 
-/** The same as they are shown, newest first. */
+/** The backups as the front ends show them, newest first. */
 export async function savedBackups(workspace: Pick<Workspace, 'dir'>): Promise<SavedBackup[]> {
-  const present = await readRecord(workspace.dir);
+  const record = await readRecord(workspace.dir);
   const all = await listBackups(workspace);
   return all.toReversed().map((one) => ({
     name: one.name,
@@ -44,40 +44,40 @@ export async function savedBackups(workspace: Pick<Workspace, 'dir'>): Promise<S
     kubernetes: kubernetesOf(one, all),
     nodes: one.record.nodes.length,
     tested: one.tested === true,
-    former: present === undefined || isOfFormer(one.kubeSystem, present),
+    former: record === undefined || isOfFormer(one.kubeSystem, record),
   }));
 }
 
-/** Writes the description of a backup. It is written last: a folder without it is not a backup. */
-export const saveBackupMetadata = (workspace: Pick<Workspace, 'dir'>, about: Backup): Promise<void> =>
-  writeDurably(join(folderOf(workspace, about.name), aboutFile), `${JSON.stringify(about, undefined, 2)}\n`, 0o600);
+/** Writes the metadata of a backup. It is written last: a folder without it is not a backup. */
+export const saveBackupMetadata = (workspace: Pick<Workspace, 'dir'>, metadata: Backup): Promise<void> =>
+  writeDurably(join(folderOf(workspace, metadata.name), metadataFile), `${JSON.stringify(metadata, undefined, 2)}\n`, 0o600);
 
 /** The encrypted snapshot in the folder of a backup. */
 export const snapshotFile = (
   workspace: Pick<Workspace, 'dir'>,
   name: string,
   key: Uint8Array,
-  of: Backup['snapshot'],
+  snapshot: Backup['snapshot'],
 ): SealedFile => ({
   path: join(folderOf(workspace, name), 'snapshot.sealed'),
   key,
-  ...of,
+  ...snapshot,
 });
 
 /** The name of a backup's key in the vault. */
-const secretOf = (name: string): string => `backup.${name}`;
+const secretName = (name: string): string => `backup.${name}`;
 
 /** The key that encrypts a backup; undefined if the vault has none. */
 export async function keyOf({ vault }: Workspace, name: string): Promise<Buffer | undefined> {
-  const kept = await vault.get(secretOf(name));
-  return kept === undefined ? undefined : Buffer.from(kept, 'base64');
+  const storedKey = await vault.get(secretName(name));
+  return storedKey === undefined ? undefined : Buffer.from(storedKey, 'base64');
 }
 
 /** The key that encrypts a backup, created if there is none. It is in the vault and synced before it is used. */
 export async function ensureKey(workspace: Workspace, name: string): Promise<Buffer> {
-  const kept = await keyOf(workspace, name);
-  if (kept) return kept;
+  const storedKey = await keyOf(workspace, name);
+  if (storedKey) return storedKey;
   const key = randomBytes(32);
-  await workspace.vault.set(secretOf(name), key.toString('base64'));
+  await workspace.vault.set(secretName(name), key.toString('base64'));
   return key;
 }

@@ -8,34 +8,34 @@ import { requireDiskSpace } from './keep-snapshot.ts';
 import { SealedWriter } from './sealed-file.ts';
 import { snapshotBlobs } from './snapshot-blobs.ts';
 
-type Place = Pick<Workspace, 'dir'>;
+type Target = Pick<Workspace, 'dir'>;
 
 /**
  * Copies the backups of a workspace into another one. Their keys are in the vault, which must stay unlocked, and the caller copies them. A
- * backup that cannot be opened is left out.
- * @returns the names of those that were left out
+ * backup that cannot be decrypted is left out.
+ * @returns the names of the backups that were left out
  * @throws {ProblemError} `backup.no-room-here`, `workspace.unusable`, `workspace.link`
  */
-export async function copyBackups(from: Workspace, to: Place, signal: AbortSignal): Promise<string[]> {
+export async function copyBackups(from: Workspace, to: Target, signal: AbortSignal): Promise<string[]> {
   const backups = await listBackups(from);
   await requireDiskSpace(
     to,
     backups.reduce((bytes, { snapshot }) => bytes + snapshot.size, 0),
   );
   const leftOut: string[] = [];
-  for (const about of backups) if (!(await copyBackup(from, to, about, signal))) leftOut.push(about.name);
+  for (const backup of backups) if (!(await copyBackup(from, to, backup, signal))) leftOut.push(backup.name);
   return leftOut;
 }
 
-/** Whether the backup could be opened. Each piece of it is authenticated when it is read. */
-async function copyBackup(from: Workspace, to: Place, about: Backup, signal: AbortSignal): Promise<boolean> {
-  const key = await keyOf(from, about.name);
+/** Returns whether the backup could be decrypted. Each chunk is authenticated when it is read. */
+async function copyBackup(from: Workspace, to: Target, backup: Backup, signal: AbortSignal): Promise<boolean> {
+  const key = await keyOf(from, backup.name);
   if (key === undefined) return false;
-  const folder = folderOf(to, about.name);
+  const folder = folderOf(to, backup.name);
   await makeOwnDirectory(to.dir, folder);
-  const writer = await SealedWriter.open(snapshotFile(to, about.name, key, about.snapshot), () => undefined);
+  const writer = await SealedWriter.open(snapshotFile(to, backup.name, key, backup.snapshot), () => undefined);
   try {
-    for await (const content of snapshotBlobs(from, [about]).open(about.snapshot.digest)) {
+    for await (const content of snapshotBlobs(from, [backup]).open(backup.snapshot.digest)) {
       signal.throwIfAborted();
       await writer.write(content);
     }
@@ -47,6 +47,6 @@ async function copyBackup(from: Workspace, to: Place, about: Backup, signal: Abo
   } finally {
     await writer.close();
   }
-  await saveBackupMetadata(to, about);
+  await saveBackupMetadata(to, backup);
   return true;
 }

@@ -22,36 +22,36 @@ import { sourceOf } from './snapshot-source.ts';
 import { SecretsScan } from './secrets-scan.ts';
 import { testRestoreDirectory } from '../../../../shared/operations/planner/snapshot/test-restore.ts';
 
-type Keep = NonNullable<ResourceContext['keep']>;
+type SaveSnapshot = NonNullable<ResourceContext['keep']>;
 
-/** `tested` is false after a test restore that failed; otherwise the host tells. */
-export type SnapshotStore = (...args: [...Parameters<Keep>, tested?: false]) => Promise<void>;
+/** Saves a snapshot as a backup. `tested` is false after a failed test restore; otherwise it is read from the host. */
+export type SnapshotStore = (...args: [...Parameters<SaveSnapshot>, tested?: false]) => Promise<void>;
 
-/** Copies snapshots of this cluster from its hosts into the workspace. @param nodes the connected hosts, of which the masters are asked for their versions */
+/** Copies snapshots of this cluster from its hosts into the workspace. @param nodes the connected hosts, for querying the masters' versions */
 export function snapshotStoreOf(
   workspace: Workspace,
   found: FoundCluster,
   nodes: ReadonlyMap<string, Node> = new Map(),
 ): SnapshotStore {
-  /** The names that labelled backups have got, by their planned ones: a transfer goes on after a lost connection. */
+  /** The final names of labelled backups by planned name, so that a transfer resumes under the same name after a lost connection. */
   const names = new Map<string, string>();
   return async (planned, node, signal, progress, tested) => {
     const { cluster, observed, secretsKey, masters, spec } = found;
     const others = masters.flatMap(({ name }) => (name === node.host ? [] : (nodes.get(name) ?? [])));
     const source = await sourceOf(planned, spec, node, others, signal);
     if (planned.label !== undefined && !names.has(planned.name)) {
-      const least = Math.max(timeOf(planned.name), ...[...names.values()].map((one) => timeOf(one) + 1));
-      names.set(planned.name, nameAt(new Date(Math.max(least, source.takenAt))));
+      const earliest = Math.max(timeOf(planned.name), ...[...names.values()].map((one) => timeOf(one) + 1));
+      names.set(planned.name, nameAt(new Date(Math.max(earliest, source.takenAt))));
     }
     const backup = { ...planned, name: names.get(planned.name) ?? planned.name };
-    // one that the masters made by themselves may be older than the latest changes
+    // a scheduled snapshot may be older than the latest changes
     const record = (await recordAt(workspace, backup.name)) ?? found.record;
-    const own = source.etcd ?? observed.hosts.find(({ host }) => host === node.host)?.etcd;
+    const member = source.etcd ?? observed.hosts.find(({ host }) => host === node.host)?.etcd;
     const kubeSystem = kubeSystemOf(found);
-    const etcd = { version: own?.version ?? '', revision: own?.revision ?? '0' };
+    const etcd = { version: member?.version ?? '', revision: member?.revision ?? '0' };
     const { kubernetes } = source;
     const origin = { cluster, record, etcd, kubernetes, secretsKey, tested, ...(kubeSystem !== undefined && { kubeSystem }) };
-    return keepSnapshot(workspace, node, backup, origin, signal, progress);
+    return saveSnapshot(workspace, node, backup, origin, signal, progress);
   };
 }
 
@@ -62,8 +62,8 @@ type Origin = Pick<Backup, 'cluster' | 'kubeSystem' | 'record' | 'kubernetes'> &
   readonly tested: false | undefined;
 };
 
-/** The number of pieces requested in one round trip. */
-const atOnce = 4;
+/** The number of chunks requested in one round trip. */
+const chunksPerRoundTrip = 4;
 
 /**
  * Copies a snapshot from its host into the workspace, encrypts it before it reaches the disk, and removes it from the host. It is
@@ -72,31 +72,31 @@ const atOnce = 4;
  * @param progress is called with the number of bytes that have arrived, and the total
  * @throws {ProblemError} `backup.damaged`, `backup.unreadable`, `backup.no-room-here`, `workspace.*`
  */
-async function keepSnapshot(
+async function saveSnapshot(
   workspace: Workspace,
   node: Node,
   { name, path }: BackupResource,
   origin: Origin,
   signal: AbortSignal,
-  progress: Parameters<Keep>[3],
+  progress: Parameters<SaveSnapshot>[3],
 ): Promise<void> {
   if ((await readBackup(workspace, name)) === undefined) {
-    const [[found, aside]] = await node.ask([paths([path, testRestoreDirectory(path)])], signal);
+    const [[entry, testRestore]] = await node.ask([paths([path, testRestoreDirectory(path)])], signal);
     const damaged = (evidence: readonly string[]) =>
       new ProblemError(problem('backup.damaged', { path }, { host: node.host, evidence }));
-    if (found?.type !== 'file') throw damaged([]);
+    if (entry?.type !== 'file') throw damaged([]);
     const [status] = await node.ask(
-      [run(secondsFor(found.size, 300), [etcdutl, 'snapshot', 'status', path, '-w', 'json'])],
+      [run(secondsFor(entry.size, 300), [etcdutl, 'snapshot', 'status', path, '-w', 'json'])],
       signal,
     );
-    // clusters made by an earlier Barque have no etcdutl
-    const counted = status.status === 127 ? undefined : answer.safeParse(jsonIn(status.output)).data;
-    if (status.status !== 127 && counted === undefined) throw damaged(evidenceOf(status.errors || status.output, 10));
-    const { digest, size } = found;
+    // clusters deployed by an earlier Barque have no etcdutl
+    const snapshotInfo = status.status === 127 ? undefined : snapshotStatus.safeParse(jsonIn(status.output)).data;
+    if (status.status !== 127 && snapshotInfo === undefined) throw damaged(evidenceOf(status.errors || status.output, 10));
+    const { digest, size } = entry;
     await makeOwnDirectory(workspace.dir, folderOf(workspace, name));
     await requireDiskSpace(workspace, size);
     const file = snapshotFile(workspace, name, await ensureKey(workspace, name), { digest, size });
-    if (!(await fetch(node, path, file, signal, progress(size)))) throw damaged([]);
+    if (!(await download(node, path, file, signal, progress(size)))) throw damaged([]);
     const keys = await readBack(file, signal);
     const { version, revision } = origin.etcd;
     await saveBackupMetadata(workspace, {
@@ -104,17 +104,18 @@ async function keepSnapshot(
       ...{ cluster: origin.cluster, record: origin.record },
       ...(origin.kubeSystem !== undefined && { kubeSystem: origin.kubeSystem }),
       ...(origin.kubernetes && { kubernetes: origin.kubernetes }),
-      ...(counted && { tested: aside?.type === 'directory' }),
+      ...(snapshotInfo && { tested: testRestore?.type === 'directory' }),
       ...(origin.tested === false && { tested: false }),
       encryption: { keys, ...(origin.secretsKey !== undefined && { fingerprint: origin.secretsKey }) },
-      etcd: { version, revision: counted?.revision ?? revision, ...(counted && { keys: counted.totalKey }) },
+      etcd: { version, revision: snapshotInfo?.revision ?? revision, ...(snapshotInfo && { keys: snapshotInfo.totalKey }) },
     });
   }
   await node.ask([remove(path, 'own')], signal);
 }
 
 /**
- * Opens a backup as a restore would, and returns the keys that values in it are encrypted with. One that does not open is deleted.
+ * Decrypts and verifies a backup as a restore would, and returns the names of the encryption-at-rest keys that it uses. An unreadable
+ * backup is deleted.
  * @throws {ProblemError} `backup.unreadable`
  */
 export async function readBack(file: SealedFile, signal: AbortSignal): Promise<string[]> {
@@ -134,43 +135,46 @@ export async function readBack(file: SealedFile, signal: AbortSignal): Promise<s
 }
 
 /** The output of `etcdutl snapshot status`. */
-const answer = z.object({ revision: z.int().min(0).transform(String), totalKey: z.int().min(0) });
+const snapshotStatus = z.object({ revision: z.int().min(0).transform(String), totalKey: z.int().min(0) });
 
 /** Free space required besides the snapshot itself, in bytes. */
-const spare = 64 * 1024 * 1024;
+const reserveBytes = 64 * 1024 * 1024;
 
 /** @throws {ProblemError} `backup.no-room-here` */
 export async function requireDiskSpace({ dir }: Pick<Workspace, 'dir'>, size: number): Promise<void> {
   const { bavail, bsize } = await statfs(dir).catch((error: unknown) => Promise.reject(unusable(dir, error)));
   const free = bavail * bsize;
-  if (free < size + spare) throw new ProblemError(problem('backup.no-room-here', { path: dir, free, needed: size + spare }));
+  if (free < size + reserveBytes)
+    throw new ProblemError(problem('backup.no-room-here', { path: dir, free, needed: size + reserveBytes }));
 }
 
 /** Copies the snapshot, and returns whether it equals the host's file and has etcd's hash. Otherwise the copy is deleted. */
-async function fetch(
+async function download(
   node: Node,
   path: string,
   file: SealedFile,
   signal: AbortSignal,
-  arrived: (bytes: number) => void,
+  onProgress: (bytes: number) => void,
 ): Promise<boolean> {
   const sums = new SnapshotSums(file.size);
   const writer = await SealedWriter.open(file, (content) => sums.add(content));
   try {
-    arrived(writer.written);
+    onProgress(writer.written);
     while (!writer.complete) {
-      const from = Array.from({ length: atOnce }, (_, i) => writer.written + i * pieceSize).filter((at) => at < file.size);
-      const pieces = await node.ask(
+      const from = Array.from({ length: chunksPerRoundTrip }, (_, i) => writer.written + i * pieceSize).filter(
+        (at) => at < file.size,
+      );
+      const chunks = await node.ask(
         from.map((at) => read(path, pieceSize, at)),
         signal,
       );
-      for (const piece of pieces) {
+      for (const chunk of chunks) {
         // the file on the host became shorter
-        if (piece?.length !== Math.min(pieceSize, file.size - writer.written)) return false;
-        sums.add(piece);
-        await writer.write(piece);
+        if (chunk?.length !== Math.min(pieceSize, file.size - writer.written)) return false;
+        sums.add(chunk);
+        await writer.write(chunk);
       }
-      arrived(writer.written);
+      onProgress(writer.written);
     }
     await writer.sync();
   } finally {

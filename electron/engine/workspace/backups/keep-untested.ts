@@ -6,25 +6,25 @@ import type { Node } from '../../node/node.ts';
 import type { RunResult } from '../../util/scheduler/steps.ts';
 import type { SnapshotStore } from './keep-snapshot.ts';
 
-/** Keeps a snapshot whose test restore has failed as an untested backup, unless it has another cluster's data. */
+/** Saves a snapshot whose test restore has failed as an untested backup, unless it has another cluster's data. */
 export async function keepUntested(
   steps: readonly Step[],
   { steps: outcomes, problems }: RunResult,
   nodes: ReadonlyMap<string, Node>,
-  keep: SnapshotStore,
+  saveSnapshot: SnapshotStore,
   signal: AbortSignal,
 ): Promise<Problem[]> {
-  const last = steps.find(({ title }) => title === keepBackup.title);
-  const backup = last?.resources.find((resource) => resource.kind === 'backup');
-  const node = last && nodes.get(last.host);
-  if (!backup || !node || outcomes.get(`${verifySnapshot.title}/${last.host}`) !== 'failed') return [];
+  const saveStep = steps.find(({ title }) => title === keepBackup.title);
+  const backup = saveStep?.resources.find((resource) => resource.kind === 'backup');
+  const node = saveStep && nodes.get(saveStep.host);
+  if (!backup || !node || outcomes.get(`${verifySnapshot.title}/${saveStep.host}`) !== 'failed') return [];
   if (problems.some(({ params }) => [params['amiss']].flat().includes(unmet('other-data')))) return [];
   try {
     signal.throwIfAborted();
-    await keep(backup, node, signal, () => () => undefined, false);
+    await saveSnapshot(backup, node, signal, () => () => undefined, false);
     return [problem('backup.untested', { name: backup.name })];
   } catch (error) {
-    // the run has failed already, and its own problem says more
+    // the run has failed already, and its own error is more useful
     if (error instanceof ProblemError || signal.aborted) return [];
     throw error;
   }

@@ -14,34 +14,34 @@ beforeEach(async () => (dir = await mkdtemp(join(tmpdir(), 'barque-sealed-'))));
 afterEach(() => rm(dir, { recursive: true }));
 
 const key = randomBytes(32);
-const fileOf = (content: Buffer): SealedFile => ({
+const describeFile = (content: Buffer): SealedFile => ({
   path: join(dir, 'snapshot.sealed'),
   key,
   digest: `sha256:${sha256(content).toString('hex')}`,
   size: content.length,
 });
 
-/** Writes until there are that many pieces; returns what the file contained already. */
-async function write(file: SealedFile, content: Buffer, pieces = Infinity): Promise<Buffer> {
-  const kept: Buffer[] = [];
-  const writer = await SealedWriter.open(file, (piece) => kept.push(piece));
-  for (let n = 0; !writer.complete && n < pieces; n++)
+/** Writes at most this many chunks; returns what the file contained already. */
+async function write(file: SealedFile, content: Buffer, chunks = Infinity): Promise<Buffer> {
+  const existing: Buffer[] = [];
+  const writer = await SealedWriter.open(file, (chunk) => existing.push(chunk));
+  for (let n = 0; !writer.complete && n < chunks; n++)
     await writer.write(content.subarray(writer.written, writer.written + pieceSize));
   await writer.close();
-  return Buffer.concat(kept);
+  return Buffer.concat(existing);
 }
 const read = async (file: SealedFile): Promise<Buffer> => {
-  const pieces: Buffer[] = [];
-  for await (const piece of contentOf(file)) pieces.push(piece);
-  return Buffer.concat(pieces);
+  const chunks: Buffer[] = [];
+  for await (const chunk of contentOf(file)) chunks.push(chunk);
+  return Buffer.concat(chunks);
 };
 
-describe('a sealed file', () => {
+describe('an encrypted backup file', () => {
   test.each([1, pieceSize, 2 * pieceSize + 77])(
-    'of %i bytes holds what was written, for its owner alone, and shows none of it',
+    'of %i bytes decrypts to its content, has mode 0600 and contains no plaintext',
     async (size) => {
       const content = Buffer.alloc(size, 'secret');
-      const file = fileOf(content);
+      const file = describeFile(content);
       await write(file, content);
       expect((await read(file)).equals(content)).toBe(true);
       expect((await readFile(file.path)).includes('secret')).toBe(false);
@@ -49,29 +49,29 @@ describe('a sealed file', () => {
     },
   );
 
-  test('is continued after its last whole piece, and started again for other content', async () => {
+  test('resumes writing after its last complete chunk, and starts over for different content', async () => {
     const content = randomBytes(3 * pieceSize + 5);
-    const file = fileOf(content);
+    const file = describeFile(content);
     await write(file, content, 2);
     await truncate(file.path, (await stat(file.path)).size - 1);
     expect((await write(file, content)).equals(content.subarray(0, pieceSize))).toBe(true);
     expect((await read(file)).equals(content)).toBe(true);
 
     const other = randomBytes(2 * pieceSize);
-    expect(await write(fileOf(other), other)).toHaveLength(0);
-    expect((await read(fileOf(other))).equals(other)).toBe(true);
+    expect(await write(describeFile(other), other)).toHaveLength(0);
+    expect((await read(describeFile(other))).equals(other)).toBe(true);
   });
 
-  test('that was changed, truncated or rearranged does not open, nor with another key', async () => {
+  test('fails to decrypt if it was changed, truncated or reordered, or with another key', async () => {
     const content = randomBytes(2 * pieceSize + 5);
-    const file = fileOf(content);
+    const file = describeFile(content);
     await write(file, content);
     const written = await readFile(file.path);
-    const piece = (written.length - 5 - 28) / 2;
+    const chunk = (written.length - 5 - 28) / 2;
     const flipped = Buffer.from(written);
     flipped[100] = (flipped[100] ?? 0) ^ 1;
-    const swapped = Buffer.concat([written.subarray(piece, 2 * piece), written.subarray(0, piece), written.subarray(2 * piece)]);
-    for (const changed of [flipped, swapped, written.subarray(0, 2 * piece), written.subarray(0, 50)]) {
+    const swapped = Buffer.concat([written.subarray(chunk, 2 * chunk), written.subarray(0, chunk), written.subarray(2 * chunk)]);
+    for (const changed of [flipped, swapped, written.subarray(0, 2 * chunk), written.subarray(0, 50)]) {
       await writeFile(file.path, changed);
       await expect(read(file)).rejects.toThrow(Damaged);
     }
@@ -83,37 +83,37 @@ describe('a sealed file', () => {
 
 test('a snapshot is accepted if its digest and the hash at its end are right', () => {
   const body = randomBytes(1000);
-  const fits = (content: Buffer, pieces: readonly number[]) => {
+  const isValid = (content: Buffer, chunks: readonly number[]) => {
     const sums = new SnapshotSums(content.length);
     let at = 0;
-    for (const size of [...pieces, content.length]) sums.add(content.subarray(at, (at += size)));
+    for (const size of [...chunks, content.length]) sums.add(content.subarray(at, (at += size)));
     return sums.fit(`sha256:${sha256(content).toString('hex')}`);
   };
   const snapshot = Buffer.concat([body, sha256(body)]);
-  expect([[], [1], [999, 2], [1000], [1010, 10]].map((pieces) => fits(snapshot, pieces))).toEqual(Array(5).fill(true));
+  expect([[], [1], [999, 2], [1000], [1010, 10]].map((chunks) => isValid(snapshot, chunks))).toEqual(Array(5).fill(true));
   // it equals the host's file, but not what etcd wrote
-  expect(fits(Buffer.concat([body, sha256(snapshot)]), [])).toBe(false);
+  expect(isValid(Buffer.concat([body, sha256(snapshot)]), [])).toBe(false);
 });
 
-test('a write that the disk takes only in part is continued', async () => {
+test('a short write to a backup file is continued', async () => {
   const content = randomBytes(1000);
-  const file = fileOf(content);
+  const file = describeFile(content);
   const handle = await open(file.path, 'w');
   const handles = Object.getPrototypeOf(handle) as { write: (...args: unknown[]) => unknown };
   await handle.close();
-  const whole = handles.write;
+  const realWrite = handles.write;
   const short = vi.spyOn(handles, 'write').mockImplementationOnce(function (this: unknown, bytes, offset, _length, position) {
-    return whole.call(this, bytes, offset, 100, position);
+    return realWrite.call(this, bytes, offset, 100, position);
   });
   onTestFinished(() => short.mockRestore());
   await write(file, content);
   expect(await read(file)).toEqual(content);
 });
 
-test('a backup that is not on the disk as it was written does not count, and is deleted', async () => {
+test('a backup that fails verification after writing is rejected and deleted', async () => {
   const body = randomBytes(pieceSize + 100);
   const content = Buffer.concat([body, sha256(body)]);
-  const [file, { signal }] = [fileOf(content), new AbortController()];
+  const [file, { signal }] = [describeFile(content), new AbortController()];
   await write(file, content);
   expect(await readBack(file, signal)).toEqual([]);
   await truncate(file.path, pieceSize);

@@ -6,9 +6,9 @@ import { openPlain } from '../../util/own-file.ts';
 import { seal, sealLength, unseal } from '../../secrets/aes-gcm.ts';
 
 /**
- * A large file, encrypted piece by piece with AES-256-GCM. Nothing is ever on the disk in plain text, and interrupted writing can
- * be continued. Each piece is authenticated with its position, whether it is the last one, and the digest of the whole content.
- * So a file with missing, moved or foreign pieces does not open.
+ * A large file, encrypted in chunks with AES-256-GCM. Nothing is ever on the disk in plain text, and interrupted writing can
+ * be resumed. Each chunk is authenticated with its position, whether it is the last one, and the digest of the whole content.
+ * So a file with missing, moved or foreign chunks fails to decrypt.
  */
 export interface SealedFile {
   readonly path: string;
@@ -19,23 +19,23 @@ export interface SealedFile {
   readonly size: number;
 }
 
-/** The size of each piece of the content except the last, in bytes. */
+/** The size of each chunk of the content except the last, in bytes. */
 export const pieceSize = 1024 * 1024;
 const sealedSize = pieceSize + sealLength;
 
-const piecesOf = ({ size }: SealedFile): number => Math.max(1, Math.ceil(size / pieceSize));
-const lengthOf = (of: SealedFile, piece: number): number => Math.min(pieceSize, of.size - piece * pieceSize);
-const contextOf = (of: SealedFile, piece: number): string =>
-  JSON.stringify(['barque-backup/v1', of.digest, piece, piecesOf(of) - 1 === piece]);
+const chunkCount = ({ size }: SealedFile): number => Math.max(1, Math.ceil(size / pieceSize));
+const chunkLength = (target: SealedFile, index: number): number => Math.min(pieceSize, target.size - index * pieceSize);
+const associatedData = (target: SealedFile, index: number): string =>
+  JSON.stringify(['barque-backup/v1', target.digest, index, chunkCount(target) - 1 === index]);
 
-/** The content, in order. @throws {Damaged} if it was changed or sealed with another key */
-export async function* contentOf(of: SealedFile): AsyncGenerator<Buffer, undefined> {
-  const file = await openPlain(of.path);
-  if (file === undefined) throw new Damaged(of.path);
+/** Decrypts the chunks in order. @throws {Damaged} if the file was changed or encrypted with another key */
+export async function* contentOf(target: SealedFile): AsyncGenerator<Buffer, undefined> {
+  const file = await openPlain(target.path);
+  if (file === undefined) throw new Damaged(target.path);
   try {
-    for (let piece = 0; piece < piecesOf(of); piece++) {
-      const content = await readPiece(file, of, piece);
-      if (content === undefined) throw new Damaged(of.path);
+    for (let index = 0; index < chunkCount(target); index++) {
+      const content = await readChunk(file, target, index);
+      if (content === undefined) throw new Damaged(target.path);
       yield content;
     }
   } finally {
@@ -43,43 +43,43 @@ export async function* contentOf(of: SealedFile): AsyncGenerator<Buffer, undefin
   }
 }
 
-/** The file was changed or truncated, or sealed with another key. */
+/** The file was changed or truncated, or encrypted with another key. */
 export class Damaged extends Error {
   override readonly name = 'Damaged';
   constructor(readonly path: string) {
-    super(`${path} does not open with its key`);
+    super(`${path} cannot be decrypted with its key`);
   }
 }
 
-async function readPiece(file: FileHandle, of: SealedFile, piece: number): Promise<Buffer | undefined> {
-  const sealed = Buffer.alloc(lengthOf(of, piece) + sealLength);
-  const { bytesRead } = await file.read(sealed, 0, sealed.length, piece * sealedSize);
-  return bytesRead < sealed.length ? undefined : unseal(of.key, sealed, contextOf(of, piece));
+async function readChunk(file: FileHandle, target: SealedFile, index: number): Promise<Buffer | undefined> {
+  const sealed = Buffer.alloc(chunkLength(target, index) + sealLength);
+  const { bytesRead } = await file.read(sealed, 0, sealed.length, index * sealedSize);
+  return bytesRead < sealed.length ? undefined : unseal(target.key, sealed, associatedData(target, index));
 }
 
-/** Writes a sealed file; continues what an earlier attempt with the same content has written. */
+/** Writes an encrypted file, and resumes an earlier attempt with the same content. */
 export class SealedWriter {
   readonly #file: FileHandle;
-  readonly #of: SealedFile;
-  #pieces = 0;
+  readonly #target: SealedFile;
+  #chunksWritten = 0;
 
-  private constructor(file: FileHandle, of: SealedFile) {
+  private constructor(file: FileHandle, target: SealedFile) {
     this.#file = file;
-    this.#of = of;
+    this.#target = target;
   }
 
-  /** `kept` is called with the content that is there already, in order. */
-  static async open(of: SealedFile, kept: (content: Buffer) => void): Promise<SealedWriter> {
-    const file = (await openPlain(of.path, constants.O_RDWR)) ?? (await open(of.path, 'wx+', 0o600));
-    const writer = new SealedWriter(file, of);
+  /** `onExisting` is called with the chunks that are already written, in order. */
+  static async open(target: SealedFile, onExisting: (content: Buffer) => void): Promise<SealedWriter> {
+    const file = (await openPlain(target.path, constants.O_RDWR)) ?? (await open(target.path, 'wx+', 0o600));
+    const writer = new SealedWriter(file, target);
     try {
       while (!writer.complete) {
-        const content = await readPiece(file, of, writer.#pieces);
+        const content = await readChunk(file, target, writer.#chunksWritten);
         if (content === undefined) break;
-        kept(content);
-        writer.#pieces += 1;
+        onExisting(content);
+        writer.#chunksWritten += 1;
       }
-      if (!writer.complete) await file.truncate(writer.#pieces * sealedSize);
+      if (!writer.complete) await file.truncate(writer.#chunksWritten * sealedSize);
       return writer;
     } catch (error) {
       await file.close();
@@ -87,35 +87,37 @@ export class SealedWriter {
     }
   }
 
-  /** How many bytes of the content are written; the next piece starts there. */
+  /** How many bytes of the content are written; the next chunk starts there. */
   get written(): number {
-    return Math.min(this.#pieces * pieceSize, this.#of.size);
+    return Math.min(this.#chunksWritten * pieceSize, this.#target.size);
   }
 
   get complete(): boolean {
-    return this.#pieces === piecesOf(this.#of);
+    return this.#chunksWritten === chunkCount(this.#target);
   }
 
-  /** Adds the next piece: `pieceSize` bytes, or what is left. @throws {ProblemError} `workspace.unusable` */
+  /** Appends the next chunk: `pieceSize` bytes, or the remainder. @throws {ProblemError} `workspace.unusable` */
   async write(content: Buffer): Promise<void> {
-    if (content.length !== lengthOf(this.#of, this.#pieces)) throw new RangeError(`a piece of ${content.length} bytes`);
-    const sealed = seal(this.#of.key, content, contextOf(this.#of, this.#pieces));
-    await this.#onDisk(async () => {
+    if (content.length !== chunkLength(this.#target, this.#chunksWritten))
+      throw new RangeError(`a chunk of ${content.length} bytes`);
+    const sealed = seal(this.#target.key, content, associatedData(this.#target, this.#chunksWritten));
+    await this.#wrapIoError(async () => {
       // on a disk that fills up, a write is short first, and only the next one fails
       for (let done = 0; done < sealed.length;)
-        done += (await this.#file.write(sealed, done, sealed.length - done, this.#pieces * sealedSize + done)).bytesWritten;
+        done += (await this.#file.write(sealed, done, sealed.length - done, this.#chunksWritten * sealedSize + done))
+          .bytesWritten;
     });
-    this.#pieces += 1;
+    this.#chunksWritten += 1;
   }
 
   /** Waits until everything is on the disk. @throws {ProblemError} `workspace.unusable` */
   async sync(): Promise<void> {
-    await this.#onDisk(() => this.#file.sync());
-    await syncDirectory(dirname(this.#of.path));
+    await this.#wrapIoError(() => this.#file.sync());
+    await syncDirectory(dirname(this.#target.path));
   }
 
-  async #onDisk(work: () => Promise<unknown>): Promise<void> {
-    await work().catch((error: unknown) => Promise.reject(unusable(this.#of.path, error)));
+  async #wrapIoError(work: () => Promise<unknown>): Promise<void> {
+    await work().catch((error: unknown) => Promise.reject(unusable(this.#target.path, error)));
   }
 
   close(): Promise<void> {

@@ -2,28 +2,28 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { SecretsScan } from './secrets-scan.ts';
 
-const keysIn = (bytes: Buffer, piece: number) => {
+const findKeys = (bytes: Buffer, chunkSize: number) => {
   const scan = new SecretsScan();
-  for (let at = 0; at < bytes.length; at += piece) scan.add(bytes.subarray(at, at + piece));
+  for (let at = 0; at < bytes.length; at += chunkSize) scan.add(bytes.subarray(at, at + chunkSize));
   return scan.keys;
 };
 
-test('every key is found, wherever the pieces of a snapshot end', () => {
-  const filling = fc.uint8Array({ maxLength: 400, size: 'max' });
+test('finds every encryption-at-rest key name in an etcd snapshot, at any chunk boundary', () => {
+  const padding = fc.uint8Array({ maxLength: 400, size: 'max' });
   fc.assert(
-    fc.property(filling, filling, fc.integer({ min: 1, max: 300 }), (before, between, piece) => {
+    fc.property(padding, padding, fc.integer({ min: 1, max: 300 }), (before, between, chunkSize) => {
       const bytes = Buffer.concat([
         before,
         Buffer.from('k8s:enc:secretbox:v1:barque-1:'),
         between,
         Buffer.from('k8s:enc:kms:v2:vault:'),
       ]);
-      expect(keysIn(bytes, piece)).toEqual(['kms:v2:vault', 'secretbox:v1:barque-1']);
+      expect(findKeys(bytes, chunkSize)).toEqual(['kms:v2:vault', 'secretbox:v1:barque-1']);
     }),
     { seed: 1 },
   );
 });
 
-test('text that only mentions the prefix is no key', () => {
-  expect(keysIn(Buffer.from('values begin with k8s:enc: and a provider'), 10)).toEqual([]);
+test('does not take text that only mentions k8s:enc: for an encryption key', () => {
+  expect(findKeys(Buffer.from('values begin with k8s:enc: and a provider'), 10)).toEqual([]);
 });

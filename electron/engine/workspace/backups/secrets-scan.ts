@@ -1,14 +1,14 @@
-// Facts: an API server stores an encrypted value as `k8s:enc:PROVIDER:VERSION:KEY:` and the ciphertext (k8s.io/apiserver/pkg/storage/value).
+// An API server stores an encrypted value as `k8s:enc:PROVIDER:VERSION:KEY:` and the ciphertext (k8s.io/apiserver/pkg/storage/value).
 
 const prefix = Buffer.from('k8s:enc:');
 /** The longest header that is recognised, in bytes. */
-const longest = 128;
+const maxHeaderBytes = 128;
 const header = /^k8s:enc:((?:aescbc|aesgcm|secretbox|kms):v\d:[\w.-]{1,80}):/;
-/** More than any site has. */
-const mostKeys = 20;
+/** More than any real cluster has. */
+const maxKeys = 20;
 
 /**
- * Finds the keys that values in a snapshot are encrypted with, piece by piece. Earlier revisions and freed pages count too, so it may name a key
+ * Finds the names of the encryption-at-rest keys in a snapshot, chunk by chunk. Earlier revisions and freed pages count too, so it may name a key
  * that is not needed any more, but never misses one.
  */
 export class SecretsScan {
@@ -16,14 +16,14 @@ export class SecretsScan {
   #tail: Buffer = Buffer.alloc(0);
 
   add(content: Buffer): void {
-    // a header may lie across two pieces
-    const seam = Buffer.concat([this.#tail, content.subarray(0, longest)]);
-    for (const bytes of [seam, content])
-      for (let at = bytes.indexOf(prefix); at >= 0 && this.#keys.size < mostKeys; at = bytes.indexOf(prefix, at + 1)) {
-        const key = header.exec(bytes.toString('latin1', at, at + longest))?.[1];
+    // a header may span two chunks
+    const overlap = Buffer.concat([this.#tail, content.subarray(0, maxHeaderBytes)]);
+    for (const bytes of [overlap, content])
+      for (let at = bytes.indexOf(prefix); at >= 0 && this.#keys.size < maxKeys; at = bytes.indexOf(prefix, at + 1)) {
+        const key = header.exec(bytes.toString('latin1', at, at + maxHeaderBytes))?.[1];
         if (key !== undefined) this.#keys.add(key);
       }
-    this.#tail = (content.length < longest ? seam : content).subarray(-longest);
+    this.#tail = (content.length < maxHeaderBytes ? overlap : content).subarray(-maxHeaderBytes);
   }
 
   /** Such as `secretbox:v1:barque-1`. */

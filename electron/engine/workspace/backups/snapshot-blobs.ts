@@ -12,13 +12,13 @@ import { SnapshotSums } from './snapshot-sums.ts';
  * they are sent.
  */
 export function snapshotBlobs(workspace: Workspace, backups: readonly Backup[]): Bundle {
-  const of = (digest: string): Backup => {
+  const findBackup = (digest: string): Backup => {
     const found = backups.find(({ snapshot }) => snapshot.digest === digest);
     if (found === undefined) throw new Error(`no backup has the snapshot ${digest}`);
     return found;
   };
   const open = async function* (digest: string): AsyncGenerator<Buffer, undefined> {
-    const { name, snapshot } = of(digest);
+    const { name, snapshot } = findBackup(digest);
     const noKey = () => new ProblemError(problem('restore.no-key', { name }));
     const key = await keyOf(workspace, name);
     if (key === undefined) throw noKey();
@@ -31,16 +31,16 @@ export function snapshotBlobs(workspace: Workspace, backups: readonly Backup[]):
   return {
     ...noBundle,
     has: (digest) => backups.some(({ snapshot }) => snapshot.digest === digest),
-    size: (digest) => of(digest).snapshot.size,
+    size: (digest) => findBackup(digest).snapshot.size,
     open,
     verify: async (digests, { signal }) => {
       for (const digest of new Set(digests)) {
-        const sums = new SnapshotSums(of(digest).snapshot.size);
+        const sums = new SnapshotSums(findBackup(digest).snapshot.size);
         for await (const content of open(digest)) {
           signal.throwIfAborted();
           sums.add(content);
         }
-        if (!sums.fit(digest)) throw new ProblemError(problem('restore.no-key', { name: of(digest).name }));
+        if (!sums.fit(digest)) throw new ProblemError(problem('restore.no-key', { name: findBackup(digest).name }));
       }
     },
   };

@@ -15,16 +15,16 @@ import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import type { Node } from '../../node/node.ts';
 import { paths, run } from '../../node/verbs.ts';
 
-/** What ran when a snapshot was taken. It is asked then, because an upgrade changes it between its plan and its backups. */
+/** The versions that ran when a snapshot was taken. They are queried then, because an upgrade changes them after planning. */
 export interface SnapshotSource {
-  /** In ms since the epoch, by this machine's clock. */
+  /** In ms since the epoch, by the operator's clock. */
   readonly takenAt: number;
   /** The versions in the masters' manifests, the oldest first; undefined if they are unknown. */
   readonly kubernetes: string[] | undefined;
   readonly etcd: EtcdView | undefined;
 }
 
-const PATIENCE = 15;
+const TIMEOUT_SECONDS = 15;
 const manifests = controlPlanePods.map((pod) => `${layout.staticPods}/${pod}.yaml`);
 
 /** @param node the master that has the snapshot. @param others the other masters; one that is lost meanwhile is left out */
@@ -35,33 +35,33 @@ export async function sourceOf(
   others: readonly Node[],
   signal: AbortSignal,
 ): Promise<SnapshotSource> {
-  const asked = Date.now();
-  const [clock, own, status, written] = await node.ask(
+  const queriedAt = Date.now();
+  const [clock, ownImages, status, mtime] = await node.ask(
     [
-      run(PATIENCE, ['date', '+%s']),
-      run(PATIENCE, controlPlaneQuery),
-      run(PATIENCE, [`${layout.bin}/etcdctl`, ...etcdOwnStatusQuery(etcdClientPkiOf(spec))]),
-      run(PATIENCE, ['date', '-r', path, '+%s']),
+      run(TIMEOUT_SECONDS, ['date', '+%s']),
+      run(TIMEOUT_SECONDS, controlPlaneQuery),
+      run(TIMEOUT_SECONDS, [`${layout.bin}/etcdctl`, ...etcdOwnStatusQuery(etcdClientPkiOf(spec))]),
+      run(TIMEOUT_SECONDS, ['date', '-r', path, '+%s']),
     ],
     signal,
   );
-  const imagesOn = async (master: Node): Promise<string> => {
+  const queryImages = async (master: Node): Promise<string> => {
     try {
-      return (await master.ask([run(PATIENCE, controlPlaneQuery)], signal))[0].output;
+      return (await master.ask([run(TIMEOUT_SECONDS, controlPlaneQuery)], signal))[0].output;
     } catch (error) {
       if (error instanceof ProblemError) return '';
       throw error;
     }
   };
-  const images = [own.output, ...(await Promise.all(others.map(imagesOn)))];
+  const images = [ownImages.output, ...(await Promise.all(others.map(queryImages)))];
   const versions = [...new Set(controlPlaneVersionsIn(images.join('\n')))].slice(-20);
-  const writtenAt = Number.parseInt(written.output, 10);
+  const writtenAt = Number.parseInt(mtime.output, 10);
   const age = Number.parseInt(clock.output, 10) - writtenAt;
-  // a scheduled snapshot may be from before the present manifests
+  // a scheduled snapshot may be from before the current manifests
   const [states = []] = isScheduled(name) ? await node.ask([paths(manifests)], signal) : [];
   const isCurrent = states.every((state) => state.type === 'file' && state.changed <= writtenAt);
   return {
-    takenAt: asked - (age > 0 ? age * 1000 : 0),
+    takenAt: queriedAt - (age > 0 ? age * 1000 : 0),
     kubernetes: isCurrent && versions.length > 0 ? versions : undefined,
     etcd: etcdViewOf(status.output, ''),
   };

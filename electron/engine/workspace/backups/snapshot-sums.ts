@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 
 /** The length of the SHA-256 that etcd writes at the end of a snapshot, in bytes. */
-const trailer = 32;
+const trailerBytes = 32;
 
-/** Computes the hashes of a snapshot piece by piece. */
+/** Computes the hashes of a snapshot incrementally. */
 export class SnapshotSums {
   readonly #whole = createHash('sha256');
   readonly #body = createHash('sha256');
   readonly #size: number;
-  #seen = 0;
+  #bytesRead = 0;
   #end = Buffer.alloc(0);
 
   /** @param size the size of the snapshot, including the hash at its end, in bytes */
@@ -18,10 +18,10 @@ export class SnapshotSums {
 
   add(content: Buffer): void {
     this.#whole.update(content);
-    const ofBody = Math.max(0, Math.min(content.length, this.#size - trailer - this.#seen));
-    this.#body.update(content.subarray(0, ofBody));
-    this.#end = Buffer.concat([this.#end, content.subarray(ofBody)]);
-    this.#seen += content.length;
+    const bodyBytes = Math.max(0, Math.min(content.length, this.#size - trailerBytes - this.#bytesRead));
+    this.#body.update(content.subarray(0, bodyBytes));
+    this.#end = Buffer.concat([this.#end, content.subarray(bodyBytes)]);
+    this.#bytesRead += content.length;
   }
 
   /** Whether everything was read, has this digest (`sha256:` and hexadecimal), and ends with the right hash. */

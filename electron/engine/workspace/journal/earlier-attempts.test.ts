@@ -7,7 +7,7 @@ import { withSteps } from './earlier-attempts.ts';
 const step = (phase: StepSummary['phase'], host: string): StepSummary => ({ id: `${phase}/${host}`, phase, title: phase, host });
 const started = (...steps: StepSummary[]): RunEvent => ({ at: 1, type: 'run-started', run: 'r', cluster: 'demo', steps });
 
-test('a resumed deployment shows as done what it no longer plans, on the hosts that it still has', () => {
+test('a resumed deployment shows the finished steps of earlier attempts as done, except those of removed hosts', () => {
   const earlier = [step('prepare', 'm2'), step('etcd', 'm2'), step('etcd', 'removed')];
   const { steps } = withSteps(started(step('prepare', 'm2')), earlier).reduce(reduce, initialRunState);
   expect([...steps].map(({ id, status }) => [id, status])).toEqual([

@@ -4,7 +4,7 @@ import { readRunRequest } from './run-request.ts';
 import { journalEnds } from './journal-ends.ts';
 import { runState } from './run-state.ts';
 
-// A resumed deployment does not plan what must never be done twice, such as a running etcd member. Without those steps it would look undone.
+// A resumed deployment omits steps that must not be repeated, such as starting an etcd member. Without them it would look incomplete.
 
 /** The steps that the unsuccessful deployments right before a run have finished. A damaged run has none. */
 export async function finishedEarlier(workspace: Workspace, run: string, signal: AbortSignal): Promise<StepSummary[]> {
@@ -21,7 +21,7 @@ export async function finishedEarlier(workspace: Workspace, run: string, signal:
   return [...finished.values()];
 }
 
-/** An event; if it starts a deployment, with those of these steps that it lacks on its hosts. */
+/** Adds the finished steps of earlier attempts to a deployment's start event, for the hosts that it still has. Other events are unchanged. */
 export function withSteps(event: RunEvent, finished: readonly StepSummary[]): RunEvent[] {
   if (event.type !== 'run-started' || !event.steps.some(({ phase }) => phase === 'prepare')) return [event];
   const [ids, hosts] = [new Set(event.steps.map(({ id }) => id)), new Set(event.steps.map(({ host }) => host))];

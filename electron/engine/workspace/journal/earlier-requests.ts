@@ -17,7 +17,7 @@ export const earlierRunRequest = z.strictObject({
   renewal: z.strictObject({ groups: z.array(z.enum(leafGroups)).optional(), nodes: z.array(z.string()).optional() }).optional(),
 });
 
-/** The request in the present form. Its acceptances name no bundle, so they are not valid for any. */
+/** Converts a request to the current format. Its accepted findings name no bundle, so they are not valid for any. */
 export function fromEarlier(request: z.infer<typeof earlierRunRequest>): DeployRequest | RenewRequest {
   const { spec, bundle, accepted, skipped = [], renewal } = request;
   const common = { by: '', spec, skipped };
@@ -30,7 +30,7 @@ export function fromEarlier(request: z.infer<typeof earlierRunRequest>): DeployR
 const intent = z.strictObject({
   schema: z.literal('barque-intent/v1'),
   bundle: z.string(),
-  /** The node that the program ran on. It is ignored: only the command line may set it. */
+  /** The node that Barque ran on. It is ignored: only the command line may set it. */
   local: z.string().optional(),
   accepted: z.array(acceptance).optional(),
   skipped: z.array(skip).optional(),
@@ -38,8 +38,8 @@ const intent = z.strictObject({
 
 /** The latest deployment of an earlier version, from its `intent.json` and the stored spec; undefined if there was none. */
 export async function earlierDeployment(workspace: Workspace): Promise<DeployRequest | undefined> {
-  const read = await readOwnJson(join(workspace.dir, 'intent.json'), intent);
-  if (read === undefined) return undefined;
-  const { bundle, accepted = [], skipped = [] } = read;
+  const stored = await readOwnJson(join(workspace.dir, 'intent.json'), intent);
+  if (stored === undefined) return undefined;
+  const { bundle, accepted = [], skipped = [] } = stored;
   return { operation: 'deploy', by: '', spec: await workspace.readSpec(), bundle, accepted, skipped };
 }

@@ -24,19 +24,23 @@ export class JournalFollower {
 
   /** Keeps only the latest output, progress and waiting event of each step, and all other events. */
   #withoutOutdated({ lines, first }: Block): RunEvent[] {
-    const seen = new Set<string>();
-    const kept: RunEvent[] = [];
+    const seenKeys = new Set<string>();
+    const events: RunEvent[] = [];
     for (let i = lines.length - 1; i >= 0; i--) {
       const line = lines[i] ?? '';
       const { type, step } = subjectOf(line);
-      if (outdated.has(type)) {
-        if (seen.has(`${type} ${step}`)) continue;
-        seen.add(`${type} ${step}`);
+      if (supersededTypes.has(type)) {
+        if (seenKeys.has(`${type} ${step}`)) continue;
+        seenKeys.add(`${type} ${step}`);
       }
-      kept.push(parseEvent(line, this.#path, first + i));
+      events.push(parseEvent(line, this.#path, first + i));
     }
-    return kept.reverse();
+    return events.reverse();
   }
 }
 
-const outdated: ReadonlySet<string> = new Set(['step-output', 'step-progress', 'step-waiting'] satisfies RunEvent['type'][]);
+const supersededTypes: ReadonlySet<string> = new Set([
+  'step-output',
+  'step-progress',
+  'step-waiting',
+] satisfies RunEvent['type'][]);

@@ -11,8 +11,8 @@ export interface JournalEnds {
   readonly end: Extract<RunEvent, { type: 'run-finished' }> | undefined;
 }
 
-/** The last event contains at most some problems; a longer line is not one. In bytes. */
-const longestEnd = 4 * 1024 * 1024;
+/** A `run-finished` event contains only a few problems, so a longer line cannot be one. */
+const maxEndBytes = 4 * 1024 * 1024;
 
 /**
  * Reads the first and the last event of a journal without those in between; undefined if there are none.
@@ -27,7 +27,7 @@ export async function journalEnds(path: string): Promise<JournalEnds | undefined
       await file.read(head, 0, head.length, 0);
       // every event begins with its time; the first may be very long, because it lists all steps
       const startedAt = /^\{"at":(\d+),/.exec(head.toString('utf8'))?.[1];
-      return startedAt === undefined ? undefined : { startedAt: Number(startedAt), end: await endOf(file) };
+      return startedAt === undefined ? undefined : { startedAt: Number(startedAt), end: await readLastEvent(file) };
     } finally {
       await file.close();
     }
@@ -36,22 +36,22 @@ export async function journalEnds(path: string): Promise<JournalEnds | undefined
   }
 }
 
-async function endOf(file: FileHandle): Promise<JournalEnds['end']> {
+async function readLastEvent(file: FileHandle): Promise<JournalEnds['end']> {
   const { size } = await file.stat();
   let tail = Buffer.alloc(0);
-  while (tail.length < size && tail.length < longestEnd) {
-    const more = Math.min(size - tail.length, Math.max(4096, tail.length));
-    const block = Buffer.alloc(more);
-    await file.read(block, 0, more, size - tail.length - more);
+  while (tail.length < size && tail.length < maxEndBytes) {
+    const blockSize = Math.min(size - tail.length, Math.max(4096, tail.length));
+    const block = Buffer.alloc(blockSize);
+    await file.read(block, 0, blockSize, size - tail.length - blockSize);
     tail = Buffer.concat([block, tail]);
     const last = tail.lastIndexOf('\n');
     const before = last <= 0 ? -1 : tail.lastIndexOf('\n', last - 1);
-    if (before >= 0 || tail.length === size) return endIn(tail.toString('utf8', before + 1, last));
+    if (before >= 0 || tail.length === size) return parseEndEvent(tail.toString('utf8', before + 1, last));
   }
   return undefined;
 }
 
-function endIn(line: string): JournalEnds['end'] {
+function parseEndEvent(line: string): JournalEnds['end'] {
   const event = runEvent.safeParse(jsonIn(line)).data;
   return event?.type === 'run-finished' ? event : undefined;
 }

@@ -19,7 +19,7 @@ export class GrowingLines {
   #file: FileHandle | undefined;
   /** Where the next read starts, and the incomplete line before it. */
   #offset = 0;
-  #begun: Buffer[] = [];
+  #partialLine: Buffer[] = [];
   #line = 1;
 
   constructor(path: string) {
@@ -38,7 +38,7 @@ export class GrowingLines {
         const read = chunk.subarray(0, bytesRead);
         const end = read.lastIndexOf('\n');
         if (end >= 0) return this.#block(read, end);
-        this.#begun.push(read);
+        this.#partialLine.push(read);
       }
       return undefined;
     } catch (error) {
@@ -52,14 +52,14 @@ export class GrowingLines {
   }
 
   #block(read: Buffer, end: number): Block {
-    const whole = Buffer.concat([...this.#begun, read.subarray(0, end + 1)]);
-    this.#begun = end + 1 < read.length ? [read.subarray(end + 1)] : [];
-    const lines = linesOf(whole);
-    const block = { offset: this.#offset - read.length + end + 1 - whole.length, bytes: whole.length, first: this.#line, lines };
+    const bytes = Buffer.concat([...this.#partialLine, read.subarray(0, end + 1)]);
+    this.#partialLine = end + 1 < read.length ? [read.subarray(end + 1)] : [];
+    const lines = linesOf(bytes);
+    const block = { offset: this.#offset - read.length + end + 1 - bytes.length, bytes: bytes.length, first: this.#line, lines };
     this.#line += lines.length;
     return block;
   }
 }
 
 /** The lines of a text that ends with a line feed. */
-export const linesOf = (whole: Buffer): string[] => whole.toString('utf8').slice(0, -1).split('\n');
+export const linesOf = (bytes: Buffer): string[] => bytes.toString('utf8').slice(0, -1).split('\n');

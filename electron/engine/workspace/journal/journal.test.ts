@@ -20,21 +20,21 @@ afterEach(() => rm(dir, { recursive: true }));
 
 const plain = (text: string) => text;
 const started = (step: string): RunEvent => ({ at: 1, type: 'step-started', step });
-const eventsIn = (file: string) => all(readJournal(file));
+const readEvents = (file: string) => all(readJournal(file));
 async function all<T>(from: AsyncIterable<T>): Promise<T[]> {
   const items: T[] = [];
   for await (const item of from) items.push(item);
   return items;
 }
-const codeOf = (work: Promise<unknown>) =>
+const catchProblemCode = (work: Promise<unknown>) =>
   work.then(
     () => 'nothing',
     (error: unknown) => (error instanceof ProblemError ? error.problems[0].code : error),
   );
 
-describe('a journal', () => {
+describe('the journal of a run', () => {
   it('returns every kind of event unchanged', async () => {
-    const why = problem('run.step-crashed', { step: 'a', reason: 'x' }, { host: 'h1', evidence: ['one\u2028two'] });
+    const failure = problem('run.step-crashed', { step: 'a', reason: 'x' }, { host: 'h1', evidence: ['one\u2028two'] });
     const events: RunEvent[] = [
       { at: 1, type: 'run-started', run: 'r', cluster: 'c', steps: [{ id: 'a', phase: 'prepare', title: 't', host: 'h1' }] },
       { at: 2, type: 'step-started', step: 'a' },
@@ -44,13 +44,13 @@ describe('a journal', () => {
       { at: 4, type: 'resource-changed', step: 'a', what: 'file /etc/hosts' },
       { at: 4, type: 'step-output', step: 'a', line: 'naïve\u2029 "line"\\' },
       { at: 4, type: 'step-waiting', step: 'a', what: 'nodes-ready: w1' },
-      { at: 5, type: 'step-finished', step: 'a', outcome: 'failed', problems: [why] },
+      { at: 5, type: 'step-finished', step: 'a', outcome: 'failed', problems: [failure] },
       { at: 6, type: 'run-finished', outcome: 'failed', problems: [] },
     ];
     const journal = await openJournal(path, plain);
     events.forEach((event) => journal.append(event));
     await journal.close();
-    expect(await eventsIn(path)).toEqual(events);
+    expect(await readEvents(path)).toEqual(events);
     expect((await stat(path)).mode & 0o777).toBe(0o600);
     expect((await stat(join(dir, 'runs'))).mode & 0o777).toBe(0o700);
   });
@@ -61,16 +61,16 @@ describe('a journal', () => {
     await journal.flush();
     const lines = (await readFile(path, 'utf8')).trimEnd().split('\n');
     expect(lines.length).toBe(5000);
-    expect((await eventsIn(path)).map((event) => event.at)).toEqual(Array.from({ length: 5000 }, (_, i) => i));
+    expect((await readEvents(path)).map((event) => event.at)).toEqual(Array.from({ length: 5000 }, (_, i) => i));
     await journal.close();
   });
 
-  it('masks secrets before it cuts long text, so that no part of a secret is left', async () => {
+  it('masks secrets before it truncates long text, so that no part of a secret is left', async () => {
     const journal = await openJournal(path, mask(['hunter2-hunter2']));
     const line = `${'ü'.repeat((longestText - 10) / 2)}hunter2-hunter2${'x'.repeat(9000)}`;
     journal.append({ at: 1, type: 'step-output', step: 's', line });
     await journal.close();
-    const [event] = await eventsIn(path);
+    const [event] = await readEvents(path);
     const written = event?.type === 'step-output' ? event.line : '';
     expect(Buffer.byteLength(written)).toBeLessThanOrEqual(longestText);
     expect(Buffer.byteLength(written)).toBeGreaterThan(longestText - 8);
@@ -83,31 +83,31 @@ describe('a journal', () => {
     first.append(started('a'));
     await first.close();
     await appendFile(path, '{"at":2,"type":"step-sta');
-    expect(await eventsIn(path)).toEqual([started('a')]);
+    expect(await readEvents(path)).toEqual([started('a')]);
     const second = await openJournal(path, plain);
     second.append(started('b'));
     await second.close();
-    expect(await eventsIn(path)).toEqual([started('a'), started('b')]);
+    expect(await readEvents(path)).toEqual([started('a'), started('b')]);
   });
 
   it.each([
     ['a torn first line', '{"at":'.padEnd(200_000)],
     ['nothing but zeros, as after a power cut', '\0'.repeat(100_000)],
     ['nothing', ''],
-  ])('starts again after %s', async (_, content) => {
+  ])('starts empty if the file contains %s', async (_, content) => {
     await mkdir(join(path, '..'), { recursive: true });
     await writeFile(path, content);
-    expect(await eventsIn(path)).toEqual([]);
+    expect(await readEvents(path)).toEqual([]);
     const journal = await openJournal(path, plain);
     journal.append(started('a'));
     await journal.close();
-    expect(await eventsIn(path)).toEqual([started('a')]);
+    expect(await readEvents(path)).toEqual([started('a')]);
   });
 
   it.each([
-    ['no JSON', 'hello', 'not JSON'],
-    ['a kind of event that is not known', '{"at":1,"type":"party"}', 'type: Invalid discriminator value'],
-    ['a field too many', '{"at":1,"type":"step-started","step":"a","x":1}', 'Unrecognized key: "x"'],
+    ['invalid JSON', 'hello', 'not JSON'],
+    ['an unknown event type', '{"at":1,"type":"party"}', 'type: Invalid discriminator value'],
+    ['an unknown field', '{"at":1,"type":"step-started","step":"a","x":1}', 'Unrecognized key: "x"'],
     [
       'an unknown problem',
       '{"at":1,"type":"run-finished","outcome":"failed","problems":[{"code":"x","params":{}}]}',
@@ -116,7 +116,7 @@ describe('a journal', () => {
   ])('refuses a complete line with %s and gives its number', async (_, line, reason) => {
     await mkdir(join(path, '..'), { recursive: true });
     await writeFile(path, `${JSON.stringify(started('a'))}\n${line}\n`);
-    const error: unknown = await eventsIn(path).catch((e: unknown) => e);
+    const error: unknown = await readEvents(path).catch((e: unknown) => e);
     expect(error).toBeInstanceOf(ProblemError);
     const [found] = error instanceof ProblemError ? error.problems : [];
     expect(found).toMatchObject({ code: 'run.journal-broken', params: { path, line: 2 } });
@@ -125,8 +125,8 @@ describe('a journal', () => {
 
   it('reports that it cannot be opened or read', async () => {
     await mkdir(path, { recursive: true });
-    expect(await codeOf(openJournal(path, plain))).toBe('run.journal-unwritable');
-    expect(await codeOf(eventsIn(join(dir, 'none')))).toBe('workspace.unusable');
+    expect(await catchProblemCode(openJournal(path, plain))).toBe('run.journal-unwritable');
+    expect(await catchProblemCode(readEvents(join(dir, 'none')))).toBe('workspace.unusable');
   });
 });
 
@@ -151,10 +151,10 @@ describe.skipIf(process.platform === 'win32')('the journal of a separate process
       flushed = Number(String(text).trim().split('\n').at(-1));
       if (flushed >= 999) break;
     }
-    const gone = once(writer, 'exit');
+    const exited = once(writer, 'exit');
     writer.kill('SIGKILL');
-    await gone;
-    const times = (await eventsIn(path)).map((event) => event.at);
+    await exited;
+    const times = (await readEvents(path)).map((event) => event.at);
     expect(times).toEqual(times.map((_, i) => i));
     expect(times.length).toBeGreaterThan(flushed);
   });

@@ -26,17 +26,17 @@ export interface Journal {
 /**
  * Opens a journal for appending, or creates it with mode 0600. An incomplete last line of a killed process is removed. All events
  * are synced except progress and output. Events that arrive while the disk is busy share one write and one sync.
- * @param hide masks secrets in every text before it is written
+ * @param mask masks secrets in every text before it is written
  * @throws {ProblemError} `run.journal-unwritable`
  */
-export async function openJournal(path: string, hide: Mask): Promise<Journal> {
+export async function openJournal(path: string, mask: Mask): Promise<Journal> {
   try {
     await makeDirectory(dirname(path));
     const file = await open(path, constants.O_APPEND | constants.O_CREAT | constants.O_RDWR | noFollow, 0o600);
     await file.chmod(0o600);
-    await cutTornLine(file);
+    await dropIncompleteLine(file);
     await syncDirectory(dirname(path));
-    return new FileJournal(path, file, hide);
+    return new FileJournal(path, file, mask);
   } catch (error) {
     throw unwritable(path, error);
   }
@@ -45,27 +45,27 @@ export async function openJournal(path: string, hide: Mask): Promise<Journal> {
 class FileJournal implements Journal {
   readonly path: string;
   readonly #file: FileHandle;
-  readonly #hide: Mask;
-  readonly #breaking = new AbortController();
+  readonly #mask: Mask;
+  readonly #failure = new AbortController();
   #lines: string[] = [];
   #mustSync = false;
   #unsynced = false;
   #closed = false;
   #writing: Promise<void> | undefined;
 
-  constructor(path: string, file: FileHandle, hide: Mask) {
+  constructor(path: string, file: FileHandle, mask: Mask) {
     this.path = path;
     this.#file = file;
-    this.#hide = (text) => cut(hide(text));
+    this.#mask = (text) => truncate(mask(text));
   }
 
   get broken(): AbortSignal {
-    return this.#breaking.signal;
+    return this.#failure.signal;
   }
 
   append(event: RunEvent): void {
     if (this.#closed || this.broken.aborted) return;
-    this.#lines.push(`${JSON.stringify(maskEvent(event, this.#hide))}\n`);
+    this.#lines.push(`${JSON.stringify(maskEvent(event, this.#mask))}\n`);
     this.#mustSync ||= event.type !== 'step-progress' && event.type !== 'step-output';
     this.#writing ??= this.#write();
   }
@@ -104,26 +104,26 @@ class FileJournal implements Journal {
       }
     } catch (error) {
       this.#lines = [];
-      this.#breaking.abort(unwritable(this.path, error));
+      this.#failure.abort(unwritable(this.path, error));
     } finally {
       this.#writing = undefined;
     }
   }
 }
 
-/** Cuts a text to the journal's limit, without splitting a character. */
-function cut(text: string): string {
+/** Truncates a text to the journal's limit, without splitting a character. */
+function truncate(text: string): string {
   if (text.length * 3 <= longestText) return text;
   const bytes = Buffer.from(text, 'utf8');
   if (bytes.length <= longestText) return text;
-  const mark = '…';
-  let end = longestText - Buffer.byteLength(mark);
+  const marker = '…';
+  let end = longestText - Buffer.byteLength(marker);
   while (((bytes[end] ?? 0) & 0xc0) === 0x80) end -= 1;
-  return bytes.toString('utf8', 0, end) + mark;
+  return bytes.toString('utf8', 0, end) + marker;
 }
 
 /** Removes everything after the last line feed. */
-async function cutTornLine(file: FileHandle): Promise<void> {
+async function dropIncompleteLine(file: FileHandle): Promise<void> {
   const { size } = await file.stat();
   const block = Buffer.alloc(64 * 1024);
   for (let end = size; end > 0;) {

@@ -3,11 +3,11 @@ const privateKeys = /-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----([A-Za-z0-9+/=\s]+)-
 /** Long base64 strings, as in kubeconfigs. */
 const encoded = /[A-Za-z0-9+/]{100,}={0,2}/g;
 /** Strings of base64 characters, normal, URL-safe or escaped, which may contain parts of keys. */
-const stretches = /(?:[A-Za-z0-9+/_-]|%2[BbFf]|\\{1,3}\/){16,}/g;
-const unescaped = (stretch: string): string => stretch.replace(/%2b/gi, '+').replace(/%2f/gi, '/').replaceAll('\\', '');
+const base64Runs = /(?:[A-Za-z0-9+/_-]|%2[BbFf]|\\{1,3}\/){16,}/g;
+const unescaped = (candidate: string): string => candidate.replace(/%2b/gi, '+').replace(/%2f/gi, '/').replaceAll('\\', '');
 
-/** The length of a piece. Any 31 characters of a key contain at least one whole piece, so no longer part of a key is missed. */
-const pieceLength = 16;
+/** Any 31 characters of a key contain at least one whole fragment of this length, so no longer part of a key is missed. */
+const fragmentLength = 16;
 
 /** All private keys in a text, including those inside base64, as PEM with headers. */
 export function privateKeysIn(text: string): string[] {
@@ -24,7 +24,7 @@ export function privateKeysIn(text: string): string[] {
  * length are looked up in a set.
  */
 export class KeyPieces {
-  readonly #pieces = new Set<string>();
+  readonly #fragments = new Set<string>();
 
   /** Adds the private keys in a secret; false if it has none. */
   add(secret: string): boolean {
@@ -43,22 +43,22 @@ export class KeyPieces {
   }
 
   /** Replaces every string that contains part of a key. */
-  replace(text: string, by: string): string {
-    if (this.#pieces.size === 0 || text.length < pieceLength) return text;
-    return text.replace(stretches, (stretch) => (this.#isPartOfKey(unescaped(stretch)) ? by : stretch));
+  replace(text: string, replacement: string): string {
+    if (this.#fragments.size === 0 || text.length < fragmentLength) return text;
+    return text.replace(base64Runs, (candidate) => (this.#isPartOfKey(unescaped(candidate)) ? replacement : candidate));
   }
 
   #addText(text: string): void {
-    for (let at = 0; at + pieceLength <= text.length; at += pieceLength) {
-      const piece = text.slice(at, at + pieceLength);
-      this.#pieces.add(piece);
-      if (/[+/]/.test(piece)) this.#pieces.add(piece.replaceAll('+', '-').replaceAll('/', '_'));
+    for (let at = 0; at + fragmentLength <= text.length; at += fragmentLength) {
+      const fragment = text.slice(at, at + fragmentLength);
+      this.#fragments.add(fragment);
+      if (/[+/]/.test(fragment)) this.#fragments.add(fragment.replaceAll('+', '-').replaceAll('/', '_'));
     }
   }
 
-  #isPartOfKey(stretch: string): boolean {
-    for (let at = 0; at + pieceLength <= stretch.length; at++)
-      if (this.#pieces.has(stretch.slice(at, at + pieceLength))) return true;
+  #isPartOfKey(candidate: string): boolean {
+    for (let at = 0; at + fragmentLength <= candidate.length; at++)
+      if (this.#fragments.has(candidate.slice(at, at + fragmentLength))) return true;
     return false;
   }
 }

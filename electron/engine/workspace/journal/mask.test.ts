@@ -7,27 +7,27 @@ import { mask, masked, maskError, maskEvent, maskGrowing } from './mask.ts';
 
 const secret = fc.string({ unit: 'grapheme', minLength: 8, maxLength: 40 }).filter((s) => s.trim().length >= 8);
 
-describe('mask', () => {
+describe('secret masking', () => {
   it('removes every secret from any text, however many there are', () => {
     fc.assert(
       fc.property(fc.array(secret, { minLength: 1, maxLength: 5 }), fc.string(), fc.string(), (secrets, before, after) => {
         const hide = mask(secrets);
-        for (const one of secrets) expect(hide(`${before}${one}${after}`)).not.toContain(one);
+        for (const value of secrets) expect(hide(`${before}${value}${after}`)).not.toContain(value);
       }),
     );
   });
 
   it('finds a secret inside base64, whatever is encoded before and after it', () => {
     fc.assert(
-      fc.property(secret, fc.string({ maxLength: 7 }), fc.string({ maxLength: 7 }), (one, before, after) => {
-        const plain = Buffer.from(before + one + after);
+      fc.property(secret, fc.string({ maxLength: 7 }), fc.string({ maxLength: 7 }), (value, before, after) => {
+        const plain = Buffer.from(before + value + after);
         const bytes = Buffer.from(before).length;
         for (const encoding of ['base64', 'base64url'] as const) {
-          const shown = mask([one])(plain.toString(encoding));
+          const shown = mask([value])(plain.toString(encoding));
           expect(shown).toContain(masked);
           // The rest decodes to the surrounding text and at most one byte of the secret on each side.
-          const [left = '', right = ''] = shown.split(masked);
-          expect(Buffer.from(left, encoding).length).toBeLessThanOrEqual(bytes + 1);
+          const [leaked = '', right = ''] = shown.split(masked);
+          expect(Buffer.from(leaked, encoding).length).toBeLessThanOrEqual(bytes + 1);
           expect(right.length).toBeLessThanOrEqual(Math.ceil(((Buffer.from(after).length + 2) * 4) / 3) + 3);
         }
       }),
@@ -36,58 +36,58 @@ describe('mask', () => {
 
   const json = (text: string) => JSON.stringify(text).slice(1, -1);
   const hex = (text: string) => Buffer.from(text).toString('hex');
-  const writers: readonly (readonly [string, (text: string) => string])[] = [
+  const escapers: readonly (readonly [string, (text: string) => string])[] = [
     ['in JSON', json],
     ['in JSON inside JSON', (text) => json(json(text))],
     ['in JSON as Go writes it', (text) => json(text).replace(/[<>&]/g, (c) => `\\u00${hex(c)}`)],
     ['in a URL', encodeURIComponent],
-    ['in a form', (text) => new URLSearchParams([['', text]]).toString().slice(1)],
+    ['in URL-encoded form data', (text) => new URLSearchParams([['', text]]).toString().slice(1)],
     ['in single quotes of a shell', (text) => text.replaceAll("'", String.raw`'\''`)],
-    ['after backslashes of a shell', (text) => text.replace(/[^\w\n]/gu, (c) => `\\${c}`)],
+    ['with shell backslash escapes', (text) => text.replace(/[^\w\n]/gu, (c) => `\\${c}`)],
     [
       'in octal',
       (text) => text.replace(/[^\w]/gu, (c) => [...Buffer.from(c)].map((b) => `\\${b.toString(8).padStart(3, '0')}`).join('')),
     ],
     ['in hexadecimal', hex],
-    ['in hexadecimal capitals', (text) => hex(text).toUpperCase()],
-    ['in groups of hexadecimal', (text) => (hex(text).match(/.{4}|..$/g) ?? []).join(' ')],
+    ['in upper-case hexadecimal', (text) => hex(text).toUpperCase()],
+    ['in a grouped hex dump', (text) => (hex(text).match(/.{4}|..$/g) ?? []).join(' ')],
   ];
 
-  /** Characters that programs escape, so that they often come together. */
+  /** Strings with many characters that commands escape. */
   const escaped = fc
     .string({ unit: fc.constantFrom(...Array.from('\\"\'%$`~=a1é中𐀀\n\t ')), minLength: 8, maxLength: 24 })
     .filter((text) => text.trim().length >= 8);
 
-  it.each(writers)('finds a secret %s', (_, write) => {
+  it.each(escapers)('finds a secret %s', (_, write) => {
     fc.assert(
-      fc.property(fc.oneof(secret, escaped), (one) => {
-        expect(mask([one])(`before ${write(one)} after`)).toBe(`before ${masked} after`);
+      fc.property(fc.oneof(secret, escaped), (value) => {
+        expect(mask([value])(`before ${write(value)} after`)).toBe(`before ${masked} after`);
       }),
       { examples: [['it rose by 100%'], ["the users'"], [String.raw`site\\ops\pass`]] },
     );
   });
 
-  it('masks what a line has of a secret that was cut with it', () => {
-    const one = 'correct-horse-battery';
+  it('masks the start of a secret at the end of a truncated line', () => {
+    const value = 'correct-horse-battery';
     for (let length = 480; length < 500; length++) {
-      const shown = mask([one])(cutLine(`${'x'.repeat(length - 1)} ${one} and more`));
+      const shown = mask([value])(cutLine(`${'x'.repeat(length - 1)} ${value} and more`));
       expect(shown.endsWith(masked) || shown.endsWith(`${masked}${cutMark}`) || shown.length - length < 5, shown).toBe(true);
       expect(shown).not.toContain('corre');
     }
   });
 
-  it('masks base64 that is broken into lines, wherever it is broken', () => {
-    const one = 'correct-horse-battery';
-    const hide = mask([one]);
+  it('masks a secret in line-wrapped base64, wherever the line breaks', () => {
+    const value = 'correct-horse-battery';
+    const hide = mask([value]);
     for (let before = 0; before < 57; before++) {
-      const whole = Buffer.from(`${'.'.repeat(before)}${one}${'.'.repeat(60)}`).toString('base64');
+      const whole = Buffer.from(`${'.'.repeat(before)}${value}${'.'.repeat(60)}`).toString('base64');
       const lines = (whole.match(/.{1,76}/g) ?? []).map(hide);
-      const left = Buffer.from(lines.join('').replaceAll(masked, ''), 'base64').toString('latin1');
-      expect(left, `after ${before} bytes`).not.toMatch(/corr|horse|batt/);
+      const leaked = Buffer.from(lines.join('').replaceAll(masked, ''), 'base64').toString('latin1');
+      expect(leaked, `after ${before} bytes`).not.toMatch(/corr|horse|batt/);
     }
   });
 
-  it('does not slow down on lines that nearly have a secret with many backslashes', () => {
+  it('does not slow down on lines that nearly match a secret with many backslashes', () => {
     const hide = mask([`a${'\\'.repeat(8)}'${'\\'.repeat(8)}b`]);
     const line = `a${'\\'.repeat(4000)}`;
     expect(hide(line)).toBe(line);
@@ -124,7 +124,7 @@ describe('mask', () => {
   });
 });
 
-describe('maskGrowing of private keys', () => {
+describe('masking private keys', () => {
   const pair = (kind: 'rsa' | 'ec') =>
     (kind === 'rsa'
       ? generateKeyPairSync('rsa', { modulusLength: 2048 })
@@ -135,7 +135,7 @@ describe('maskGrowing of private keys', () => {
   const keys = [pair('rsa'), pair('ec')];
   const base64 = (text: string) => Buffer.from(text).toString('base64');
   const kubeconfig = (key: string) => `users:\n- user:\n    client-key-data: ${base64(key)}\n`;
-  const ways: readonly (readonly [string, (key: string) => string])[] = [
+  const encodings: readonly (readonly [string, (key: string) => string])[] = [
     ['as they are', (key) => key],
     ['joined into one line', (key) => key.replaceAll('\n', '')],
     ['with escaped line feeds', (key) => JSON.stringify({ key })],
@@ -148,7 +148,7 @@ describe('maskGrowing of private keys', () => {
     ['in lines of another length', (key) => (key.replace(/-----.*-----|\n/g, '').match(/.{1,40}/g) ?? []).join(' ')],
   ];
   /** All parts of a key's body with 31 characters, none of which may remain. */
-  const left = (key: string, shown: string) => {
+  const leaked = (key: string, shown: string) => {
     const body = key.replace(/-----.*-----|\n/g, '');
     const forms = [body, ...[0, 1, 2].map((n) => base64('-'.repeat(n) + key).slice(4, -4))];
     return forms.flatMap((form) =>
@@ -156,13 +156,13 @@ describe('maskGrowing of private keys', () => {
     );
   };
 
-  it.each(ways)('finds them %s, given as keys or in a kubeconfig', (_, shownAs) => {
+  it.each(encodings)('finds them %s, given as keys or in a kubeconfig', (_, encode) => {
     for (const secrets of [keys, keys.map(kubeconfig)]) {
       const hide = maskGrowing(new Set(['hunter22', ...secrets]));
       for (const key of keys) {
-        const shown = hide(`before ${shownAs(key)} after hunter22`);
+        const shown = hide(`before ${encode(key)} after hunter22`);
         expect(shown).toContain(masked);
-        expect(left(key, shown)).toEqual([]);
+        expect(leaked(key, shown)).toEqual([]);
         expect(shown).toMatch(new RegExp(`^before [^]* after \\*{8}$`));
       }
     }
@@ -185,7 +185,7 @@ describe('maskGrowing of private keys', () => {
   });
 });
 
-describe('maskError', () => {
+describe('masking secrets in errors', () => {
   it('masks thrown problems and leaves other errors unchanged', () => {
     const hide = mask(['hunter22']);
     const thrown = new ProblemError(
@@ -199,7 +199,7 @@ describe('maskError', () => {
   });
 });
 
-describe('maskEvent', () => {
+describe('masking secrets in run events', () => {
   it('masks free text and problems, but not the names that identify an event', () => {
     const hide = mask(['step', 'sudo-password']);
     expect(maskEvent({ at: 1, type: 'step-output', step: 'step', line: 'Sorry: sudo-password' }, hide)).toEqual({
@@ -208,12 +208,12 @@ describe('maskEvent', () => {
       step: 'step',
       line: `Sorry: ${masked}`,
     });
-    const why = problem(
+    const failure = problem(
       'run.step-crashed',
       { step: 'a', reason: 'bad sudo-password' },
       { host: 'step', evidence: ['sudo-password'] },
     );
-    expect(maskEvent({ at: 1, type: 'step-finished', step: 'a', outcome: 'failed', problems: [why] }, hide)).toMatchObject({
+    expect(maskEvent({ at: 1, type: 'step-finished', step: 'a', outcome: 'failed', problems: [failure] }, hide)).toMatchObject({
       problems: [{ params: { step: 'a', reason: `bad ${masked}` }, host: 'step', evidence: [masked] }],
     });
   });

@@ -11,63 +11,63 @@ export type Mask = (text: string) => string;
 export const masked = '********';
 
 /** Shorter values are not masked: they would hide half of every text, and the gaps would reveal them. */
-const shortest = 4;
-/** Lines of a longer secret that are secret on their own, such as those of a private key. */
-const shortestLine = 16;
+const minSecretLength = 4;
+/** Lines of a multi-line secret, such as a private key, are masked on their own from this length on. */
+const minLineLength = 16;
 
-/** The fewest characters of a secret that are masked where a line was cut; in base64 they are hardly anything else. */
-const leastPart = { plain: 8, base64: 4 } as const;
+/** The shortest fragment of a secret that is masked at a line break. In base64 even a short match is rarely accidental. */
+const minFragmentLength = { plain: 8, base64: 4 } as const;
 
 /**
  * Returns a function that replaces these secrets in any text: as they are or escaped (`writtenForms`), line by line if they have several
- * lines, in base64 (normal and URL-safe, also inside longer data), and what a cut line has of them. Values under 4 characters are ignored.
+ * lines, in base64 (normal and URL-safe, also inside longer data), and as fragments at the end of a truncated line. Values under 4 characters are ignored.
  */
 export function mask(secrets: Iterable<string>): Mask {
   const forms = new Map<string, number>();
-  const parts = new Map<string, number>();
+  const fragments = new Map<string, number>();
   for (const secret of secrets) {
-    if (secret.length < shortest) continue;
+    if (secret.length < minSecretLength) continue;
     for (const text of new Set([secret, secret.trim(), ...keyLines(secret)].filter(isLong))) {
       for (const { source, length } of writtenForms(text)) forms.set(source, length);
-      // the lines of a PEM are parts of their own; its headers are no secrets
-      if (!text.startsWith('-----')) parts.set(text, leastPart.plain);
+      // the lines of a PEM are added separately, and its headers are not secret
+      if (!text.startsWith('-----')) fragments.set(text, minFragmentLength.plain);
     }
     for (const text of base64Forms(secret).filter(isLong)) {
       forms.set(literally(text), text.length);
-      parts.set(text, leastPart.base64);
+      fragments.set(text, minFragmentLength.base64);
     }
   }
   if (forms.size === 0) return (text) => text;
   // Longest first: if one secret contains another, the rest of the longer one must not remain.
   const longestFirst = [...forms].sort(([, a], [, b]) => b - a).map(([source]) => source);
   const pattern = new RegExp(longestFirst.join('|'), 'g');
-  const ends = [...parts].map(([text, least]) => ({ text, least }));
+  const partials = [...fragments].map(([text, least]) => ({ text, least }));
   return (text) =>
     text
       .replace(pattern, masked)
       .split('\n')
-      .map((line) => maskCut(line, ends, masked))
+      .map((line) => maskCut(line, partials, masked))
       .join('\n');
 }
 
-const isLong = (form: string): boolean => form.length >= shortest;
+const isLong = (form: string): boolean => form.length >= minSecretLength;
 
 /**
  * Like `mask`, for a set to which values can be added later. Private keys, and texts that contain them (kubeconfigs), are masked
- * in parts, but not the headers of a PEM.
+ * by fragments, but not the headers of a PEM.
  */
 export function maskGrowing(secrets: ReadonlySet<string>): Mask {
   const keys = new KeyPieces();
   const others: string[] = [];
-  let known = 0;
+  let knownCount = 0;
   let hide: Mask = (text) => text;
   return (text) => {
-    if (secrets.size !== known) {
+    if (secrets.size !== knownCount) {
       const before = others.length;
       // A set keeps the order in which its values were added.
-      others.push(...[...secrets].slice(known).filter((secret) => !keys.add(secret)));
+      others.push(...[...secrets].slice(knownCount).filter((secret) => !keys.add(secret)));
       if (others.length !== before) hide = mask(others);
-      known = secrets.size;
+      knownCount = secrets.size;
     }
     return keys.replace(hide(text), masked);
   };
@@ -99,18 +99,18 @@ export function maskEvent(event: RunEvent, hide: Mask): RunEvent {
 
 /** A problem with the secrets masked in its parameters and its evidence. */
 export function maskProblem(problem: Problem, hide: Mask): Problem {
-  const hidden = (value: string | number | readonly string[]) => {
+  const maskValue = (value: string | number | readonly string[]) => {
     if (typeof value === 'number') return value;
     return typeof value === 'string' ? hide(value) : value.map(hide);
   };
   return {
     ...problem,
-    params: Object.fromEntries(Object.entries(problem.params).map(([name, value]) => [name, hidden(value)])),
+    params: Object.fromEntries(Object.entries(problem.params).map(([name, value]) => [name, maskValue(value)])),
     ...(problem.evidence === undefined ? {} : { evidence: problem.evidence.map(hide) }),
   };
 }
 
-/** The same for a thrown problem; other errors are thrown unchanged. */
+/** Masks the secrets in a `ProblemError`; other errors are returned unchanged. */
 export function maskError(error: unknown, hide: Mask): unknown {
   if (!(error instanceof ProblemError)) return error;
   const [first, ...more] = error.problems;
@@ -121,4 +121,4 @@ const keyLines = (secret: string): string[] =>
   secret
     .split('\n')
     .map((line) => line.trim())
-    .filter((line) => line.length >= shortestLine && !line.startsWith('-----'));
+    .filter((line) => line.length >= minLineLength && !line.startsWith('-----'));

@@ -10,28 +10,28 @@ import { openPlain } from '../../util/own-file.ts';
  */
 export async function* readJournal(path: string, signal?: AbortSignal): AsyncGenerator<RunEvent, undefined> {
   let number = 0;
-  for await (const line of wholeLines(path, signal)) {
+  for await (const line of readCompleteLines(path, signal)) {
     number += 1;
     yield parseEvent(line, path, number);
   }
 }
 
 /** `readline` cannot be used: it also splits lines at U+2028 and U+2029, and returns an incomplete last line. */
-async function* wholeLines(path: string, signal?: AbortSignal): AsyncGenerator<string, undefined> {
+async function* readCompleteLines(path: string, signal?: AbortSignal): AsyncGenerator<string, undefined> {
   const file = await openPlain(path);
   if (file === undefined) throw new ProblemError(problem('workspace.unusable', { path, reason: 'ENOENT' }));
   const stream = file.createReadStream(signal === undefined ? {} : { signal });
-  let begun: Buffer[] = [];
+  let partialLine: Buffer[] = [];
   try {
     for await (const chunk of stream) {
       if (!Buffer.isBuffer(chunk)) continue;
       let from = 0;
       for (let to = chunk.indexOf('\n'); to >= 0; to = chunk.indexOf('\n', from)) {
-        yield Buffer.concat([...begun, chunk.subarray(from, to)]).toString('utf8');
-        begun = [];
+        yield Buffer.concat([...partialLine, chunk.subarray(from, to)]).toString('utf8');
+        partialLine = [];
         from = to + 1;
       }
-      begun.push(chunk.subarray(from));
+      partialLine.push(chunk.subarray(from));
     }
   } catch (error) {
     signal?.throwIfAborted();
@@ -58,12 +58,12 @@ export function parseEvent(line: string, path: string, number: number): RunEvent
 export function subjectOf(line: string): { readonly type: string; readonly step: string } {
   try {
     const value: unknown = JSON.parse(line);
-    if (typeof value !== 'object' || value === null) return nothing;
+    if (typeof value !== 'object' || value === null) return noSubject;
     const type = 'type' in value && typeof value.type === 'string' ? value.type : '';
     return { type, step: 'step' in value && typeof value.step === 'string' ? value.step : '' };
   } catch {
-    return nothing;
+    return noSubject;
   }
 }
 
-const nothing = { type: '', step: '' };
+const noSubject = { type: '', step: '' };

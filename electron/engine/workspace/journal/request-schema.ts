@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { anyRequest } from '../../../../shared/operations/requests.ts';
 import { skip } from '../../../../shared/operations/run/event-schema.ts';
 
-const ordered = z.object({
-  /** Who ordered it, `user@machine`; empty in orders of earlier versions. */
+const commonFields = z.object({
+  /** Who requested the run, `user@machine`; empty in requests of earlier versions. */
   by: z.string(),
   /** The unchanged text of the spec. */
   spec: z.string(),
@@ -11,11 +11,12 @@ const ordered = z.object({
   skipped: z.array(skip),
 });
 
-const runRequest = z.intersection(ordered, anyRequest);
+const runRequest = z.intersection(commonFields, anyRequest);
 
-/** `runs/<id>/order.json`: what a run was started with. v2 lacks `skipBackup`, and defragmentation; v3 lacks the repair, and `discardEdits` of an apply. */
+/** `runs/<id>/order.json`: what a run was started with. v3 added `skipBackup` and defragmentation; v4 added repair, and `discardEdits` of an apply. */
 export const runRequestFile = z.strictObject({
   schema: z.enum(['barque-run/v2', 'barque-run/v3', 'barque-run/v4']),
+  /** The request, under its stored key. */
   order: runRequest,
 });
 export type RunRequest = z.infer<typeof runRequest>;

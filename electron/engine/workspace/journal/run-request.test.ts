@@ -29,7 +29,7 @@ const deployment = (spec: string): RunRequest => ({
 });
 
 /** Creates a run with a journal, one minute after the previous one; without an outcome it was interrupted. */
-async function ran(outcome?: Outcome): Promise<string> {
+async function createRun(outcome?: Outcome): Promise<string> {
   const run = newRunId(new Date(Date.UTC(2026, 0, 1, 0, (minute += 1))));
   const journal = await openJournal(workspace.journalOf(run), (text) => text);
   journal.append({ at: 1, type: 'run-started', run, cluster: 'demo', steps: [] });
@@ -37,8 +37,8 @@ async function ran(outcome?: Outcome): Promise<string> {
   await journal.close();
   return run;
 }
-async function ordered(request: RunRequest, outcome?: Outcome): Promise<string> {
-  const run = await ran(outcome);
+async function addRun(request: RunRequest, outcome?: Outcome): Promise<string> {
+  const run = await createRun(outcome);
   await saveRunRequest(workspace, run, request);
   return run;
 }
@@ -62,65 +62,65 @@ describe('the run that can be resumed', () => {
   });
 
   it('is the latest run that started, whether from the command line or the wizard', async () => {
-    await ordered(deployment('window'), 'failed');
-    await ordered(deployment('command-line'), 'failed');
-    // it was ordered and then declined, so there is no journal
+    await addRun(deployment('window'), 'failed');
+    await addRun(deployment('command-line'), 'failed');
+    // it was requested and then declined, so there is no journal
     await saveRunRequest(workspace, await workspace.newRun(), deployment('declined'));
     expect(await latestRequest(workspace)).toEqual(deployment('command-line'));
   });
 
   it('is never a verification', async () => {
-    await ordered(deployment('built'), 'success');
-    await ordered({ ...common, operation: 'verify', spec: 'looked at', bundle: '/b', accepted: [] }, 'failed');
+    await addRun(deployment('built'), 'success');
+    await addRun({ ...common, operation: 'verify', spec: 'looked at', bundle: '/b', accepted: [] }, 'failed');
     expect(await latestRequest(workspace)).toEqual(deployment('built'));
     expect(await latestDeployRequest(workspace)).toEqual(deployment('built'));
   });
 
-  it('is none once nodes have left: an earlier deployment would bring them back', async () => {
-    await ordered(deployment('with w2'), 'success');
-    await ordered({ ...common, operation: 'leave', nodes: ['w2'], spec: 'with w2' }, 'success');
-    await ordered({ ...common, operation: 'verify', spec: 'without w2', bundle: '/b', accepted: [] }, 'failed');
+  it('does not exist after nodes were removed, since an earlier deployment would add them again', async () => {
+    await addRun(deployment('with w2'), 'success');
+    await addRun({ ...common, operation: 'leave', nodes: ['w2'], spec: 'with w2' }, 'success');
+    await addRun({ ...common, operation: 'verify', spec: 'without w2', bundle: '/b', accepted: [] }, 'failed');
     expect(await latestRequest(workspace)).toBeUndefined();
-    await ordered(deployment('with w3'), 'failed');
+    await addRun(deployment('with w3'), 'failed');
     expect(await latestRequest(workspace)).toEqual(deployment('with w3'));
   });
 
-  it('is no operation that had failed before a later one succeeded: nobody wants to shut a site down again that was started', async () => {
-    const of = (operation: 'shut-down' | 'start') => ({ ...common, operation, spec: 'built' }) satisfies RunRequest;
-    await ordered(deployment('built'), 'success');
-    await ordered(of('shut-down'), 'failed');
-    expect(await latestRequest(workspace)).toEqual(of('shut-down'));
-    await ordered(of('start'), 'success');
-    await ordered({ ...common, operation: 'verify', spec: 'built', bundle: '/b', accepted: [] }, 'failed');
+  it('is not a failed shutdown once a later start has succeeded', async () => {
+    const requestFor = (operation: 'shut-down' | 'start') => ({ ...common, operation, spec: 'built' }) satisfies RunRequest;
+    await addRun(deployment('built'), 'success');
+    await addRun(requestFor('shut-down'), 'failed');
+    expect(await latestRequest(workspace)).toEqual(requestFor('shut-down'));
+    await addRun(requestFor('start'), 'success');
+    await addRun({ ...common, operation: 'verify', spec: 'built', bundle: '/b', accepted: [] }, 'failed');
     expect(await latestRequest(workspace)).toEqual(deployment('built'));
   });
 
-  it('is no cancelled reset once anything has succeeded after it', async () => {
+  it('is not a cancelled reset once a later run has succeeded', async () => {
     const reset = { ...common, operation: 'reset', cluster: 'prod', spec: 'built' } satisfies RunRequest;
-    await ordered(deployment('built'), 'success');
-    await ordered(reset, 'cancelled');
+    await addRun(deployment('built'), 'success');
+    await addRun(reset, 'cancelled');
     expect(await latestRequest(workspace)).toEqual({ ...reset, cluster: '' });
-    await ordered({ ...common, operation: 'verify', spec: 'built', bundle: '/b', accepted: [] }, 'success');
+    await addRun({ ...common, operation: 'verify', spec: 'built', bundle: '/b', accepted: [] }, 'success');
     expect(await latestRequest(workspace)).toEqual(deployment('built'));
   });
 
   it('may be a renewal of certificates, until it has succeeded', async () => {
     const renewal = { ...common, operation: 'renew', spec: 'built', groups: ['etcd'], nodes: ['m1'] } satisfies RunRequest;
-    await ordered(deployment('built'), 'success');
-    await ordered(renewal);
+    await addRun(deployment('built'), 'success');
+    await addRun(renewal);
     expect(await latestRequest(workspace)).toEqual(renewal);
     expect(await latestDeployRequest(workspace)).toEqual(deployment('built'));
-    await ordered(renewal, 'success');
-    await ordered(deployment('later'), 'failed');
+    await addRun(renewal, 'success');
+    await addRun(deployment('later'), 'failed');
     expect(await latestRequest(workspace)).toEqual(deployment('later'));
-    await ordered(renewal, 'success');
+    await addRun(renewal, 'success');
     expect(await latestRequest(workspace)).toEqual(deployment('later'));
   });
 });
 
 describe('a workspace of an earlier version', () => {
   it('resumes the wizard’s run', async () => {
-    await earlierRequest(await ran('failed'), 'window');
+    await earlierRequest(await createRun('failed'), 'window');
     await earlierIntent({});
     expect(await latestRequest(workspace)).toMatchObject({
       operation: 'deploy',
@@ -131,8 +131,8 @@ describe('a workspace of an earlier version', () => {
   });
 
   it('resumes what the command line applied after that', async () => {
-    await earlierRequest(await ran('success'), 'window');
-    await ran('failed');
+    await earlierRequest(await createRun('success'), 'window');
+    await createRun('failed');
     await earlierIntent({ local: 'm1', skipped: [{ step: 'helm/m1', by: 'ops', at: 1 }] });
     expect(await latestRequest(workspace)).toEqual({
       operation: 'deploy',
@@ -142,20 +142,20 @@ describe('a workspace of an earlier version', () => {
       accepted: [],
       skipped: [{ step: 'helm/m1', by: 'ops', at: 1 }],
     });
-    await ordered(deployment('new'), 'failed');
+    await addRun(deployment('new'), 'failed');
     expect(await latestRequest(workspace)).toEqual(deployment('new'));
   });
 
   it('resumes the wizard’s renewal', async () => {
-    const run = await ran();
+    const run = await createRun();
     const renewal = { schema: 'barque-run/v1', spec: 's', bundle: '/b', accepted: [], renewal: { nodes: ['m1'] } };
     await writeFile(join(dirname(workspace.journalOf(run)), 'order.json'), JSON.stringify(renewal), { mode: 0o600 });
     expect(await latestRequest(workspace)).toEqual({ operation: 'renew', by: '', spec: 's', skipped: [], nodes: ['m1'] });
   });
 });
 
-it('is refused if it is damaged, newer, or a link', async () => {
-  const run = await ran();
+it('the stored request of a run is refused if it is corrupt, from a newer version, or a symlink', async () => {
+  const run = await createRun();
   const path = join(dirname(workspace.journalOf(run)), 'order.json');
   const forms = [
     ['{}', 'workspace.broken'],

@@ -38,7 +38,7 @@ interface PastRun {
   readonly outcome?: RunOutcome | undefined;
   /** When it was started, in ms since the epoch. */
   readonly at: number;
-  /** Whether the workspace has taken over changes of another copy since. */
+  /** Whether the workspace has since been synced with changes from another copy. */
   readonly isOutdated: boolean;
 }
 
@@ -47,13 +47,13 @@ export const confirmationLasts = 60 * 60_000;
 
 /**
  * The request that `resume` continues: that of the latest run that has a journal and can still be resumed, as its operation defines it.
- * Undefined if there is none. One that was confirmed with the cluster's name, and was cancelled or is old, comes without the name.
+ * Undefined if there is none. The confirming cluster name is cleared if the run was cancelled or the confirmation has expired.
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function latestRequest(workspace: Workspace, now: number = Date.now()): Promise<RunRequest | undefined> {
   let [wasChanged, wasUsed] = [false, false];
-  for await (const { order, outcome, at, isOutdated } of requestsOf(workspace)) {
-    const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, isTransparent } = operationOf(order);
+  for await (const { order: request, outcome, at, isOutdated } of requestsOf(workspace)) {
+    const { resumable = 'until-changed', readOnly, supersedesEarlierRuns, isTransparent } = operationOf(request);
     if (isTransparent && !isOutdated) continue;
     const succeeded = outcome === 'success';
     // an outdated run would bring back the settings that another copy of the workspace has changed
@@ -61,7 +61,7 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
     const isOpen = { never: false, 'until-used': !wasUsed, 'until-changed': !wasChanged, 'until-done': true };
     if (resumable === 'always' || (!succeeded && isOpen[resumable])) {
       const isConfirmed = outcome !== 'cancelled' && Math.abs(now - at) < confirmationLasts;
-      return 'cluster' in order && !isConfirmed ? { ...order, cluster: '' } : order;
+      return 'cluster' in request && !isConfirmed ? { ...request, cluster: '' } : request;
     }
     wasUsed ||= succeeded;
     wasChanged ||= succeeded && !readOnly;
@@ -71,12 +71,12 @@ export async function latestRequest(workspace: Workspace, now: number = Date.now
 
 /** When the first unfinished attempt at this request was started, if nothing has succeeded since; in ms since the epoch. */
 export async function firstAttemptAt(workspace: Workspace, request: OperationRequest): Promise<number | undefined> {
-  const keyOf = (one: RunRequest | OperationRequest): string =>
+  const requestKey = (one: RunRequest | OperationRequest): string =>
     JSON.stringify([one.operation, 'nodes' in one ? one.nodes : undefined, 'ordered' in one ? one.ordered : undefined]);
   let first: number | undefined;
-  for await (const { order, outcome, at, isOutdated } of requestsOf(workspace)) {
-    if ((outcome === 'success' && !operationOf(order).isTransparent) || isOutdated) break;
-    if (keyOf(order) === keyOf(request)) first = at;
+  for await (const { order: past, outcome, at, isOutdated } of requestsOf(workspace)) {
+    if ((outcome === 'success' && !operationOf(past).isTransparent) || isOutdated) break;
+    if (requestKey(past) === requestKey(request)) first = at;
   }
   return first;
 }
@@ -84,10 +84,10 @@ export async function firstAttemptAt(workspace: Workspace, request: OperationReq
 /** The request of the latest deployment, with the bundle of a later upgrade. @throws {ProblemError} `workspace.broken`, `workspace.unusable` */
 export async function latestDeployRequest(workspace: Workspace): Promise<DeployRequest | undefined> {
   let upgraded: BundleFields | undefined;
-  for await (const { order, outcome } of requestsOf(workspace)) {
-    if (order.operation === 'deploy') return { ...order, ...upgraded };
-    if (operationOf(order).installsBundle && needsBundle(order) && outcome === 'success')
-      upgraded ??= { bundle: order.bundle, manifest: order.manifest, accepted: order.accepted };
+  for await (const { order: request, outcome } of requestsOf(workspace)) {
+    if (request.operation === 'deploy') return { ...request, ...upgraded };
+    if (operationOf(request).installsBundle && needsBundle(request) && outcome === 'success')
+      upgraded ??= { bundle: request.bundle, manifest: request.manifest, accepted: request.accepted };
   }
   return undefined;
 }
@@ -97,7 +97,7 @@ export async function latestDeployRequest(workspace: Workspace): Promise<DeployR
  * Barque share one request.
  */
 export async function* requestsOf(workspace: Workspace): AsyncGenerator<PastRun, undefined> {
-  let earlier = await earlierDeployment(workspace);
+  let legacyRequest = await earlierDeployment(workspace);
   let isOutdated = false;
   for (const run of (await workspace.runs()).toReversed()) {
     const ends = await journalEnds(workspace.journalOf(run));
@@ -106,11 +106,11 @@ export async function* requestsOf(workspace: Workspace): AsyncGenerator<PastRun,
       continue;
     }
     if (await hasEndedCluster(workspace, run)) return undefined;
-    const own = await readRunRequest(workspace, run);
-    const request = own ?? earlier;
+    const stored = await readRunRequest(workspace, run);
+    const request = stored ?? legacyRequest;
     if (request === undefined) continue;
-    if (own === undefined) earlier = undefined;
+    if (stored === undefined) legacyRequest = undefined;
     yield { run, order: request, outcome: ends.end?.outcome, at: timeOfRun(run), isOutdated };
   }
-  if (earlier !== undefined) yield { run: '', order: earlier, at: 0, isOutdated };
+  if (legacyRequest !== undefined) yield { run: '', order: legacyRequest, at: 0, isOutdated };
 }

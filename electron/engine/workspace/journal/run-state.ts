@@ -4,16 +4,16 @@ import { initialRunState, type RunState } from '../../../../shared/operations/ru
 import type { Workspace } from '../workspace.ts';
 import { readJournal } from './read-journal.ts';
 
-/** The result of a run; without a start if it ended before its first event. */
+/** Replays a run's journal. Returns the initial state if the run ended before its first event. */
 export async function runState(workspace: Workspace, run: string, signal: AbortSignal): Promise<RunState> {
   let state = initialRunState;
   const journal = workspace.journalOf(run);
-  if (!(await isThere(journal))) return state;
+  if (!(await exists(journal))) return state;
   for await (const event of readJournal(journal, signal)) state = reduce(state, event);
   return state;
 }
 
-const isThere = (path: string): Promise<boolean> =>
+const exists = (path: string): Promise<boolean> =>
   access(path).then(
     () => true,
     () => false,

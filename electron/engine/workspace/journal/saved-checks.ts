@@ -12,37 +12,37 @@ import type { Workspace } from '../workspace.ts';
 import { type Mask, maskProblem } from './mask.ts';
 
 const { os, cpus, memoryBytes } = hostFacts.shape;
-/** Of the facts only those are read that the report shows; the others are evidence. */
-const kept = z.object({
+/** Only the facts that the report shows are parsed; the others are stored for troubleshooting. */
+const checksFile = z.object({
   schema: z.literal('barque-checks/v1'),
   checks: z.array(z.string()),
   findings: z.array(finding),
   hosts: z.array(z.object({ name: z.string(), facts: z.object({ os, cpus, memoryBytes }) })),
 });
-export type SavedChecks = z.infer<typeof kept>;
+export type SavedChecks = z.infer<typeof checksFile>;
 
 export const checksFileOf = ({ dir }: Workspace, run: string): string => join(dir, 'runs', run, 'checks.json');
 
-/** Stores beside a run's journal which checks were made, on which facts, and what they found. */
+/** Stores beside a run's journal which preflight checks ran, on which facts, and what they found. */
 export function saveChecks(
   { workspace, site, warnings }: { readonly workspace: Workspace; readonly site: Site; readonly warnings: readonly Finding[] },
   run: string,
-  hide: Mask,
+  mask: Mask,
 ): Promise<void> {
-  const masked = (_: string, value: unknown) => (typeof value === 'string' ? hide(value) : value);
-  const hidden = (facts: object): unknown => JSON.parse(JSON.stringify(facts, masked));
+  const maskStrings = (_: string, value: unknown) => (typeof value === 'string' ? mask(value) : value);
+  const maskFacts = (facts: object): unknown => JSON.parse(JSON.stringify(facts, maskStrings));
   const content = {
     schema: 'barque-checks/v1',
     checks: checks.filter(({ appliesTo }) => appliesTo?.(site) ?? true).map(({ id }) => id),
-    findings: warnings.map((one) => ({ ...one, problem: maskProblem(one.problem, hide) })),
-    hosts: site.nodes.map(({ name, facts }) => ({ name, facts: hidden(facts) })),
+    findings: warnings.map((one) => ({ ...one, problem: maskProblem(one.problem, mask) })),
+    hosts: site.nodes.map(({ name, facts }) => ({ name, facts: maskFacts(facts) })),
   };
   return writeDurably(checksFileOf(workspace, run), `${JSON.stringify(content)}\n`, 0o600);
 }
 
-/** The checks of a run; undefined if it made none, or if the file is damaged, which must not prevent a hand-over. */
+/** The checks of a run; undefined if it ran none, or if the file is damaged, which must not prevent a handover. */
 export const readChecks = (workspace: Workspace, run: string): Promise<SavedChecks | undefined> =>
-  readOwnJson(checksFileOf(workspace, run), kept).catch((error: unknown) => {
+  readOwnJson(checksFileOf(workspace, run), checksFile).catch((error: unknown) => {
     if (error instanceof ProblemError) return undefined;
     throw error;
   });

@@ -1,49 +1,49 @@
-/** Texts under which a secret appears in output, as sources of regular expressions, each with the length of what it usually matches. */
+/** An encoding of a secret in output: the source of a regular expression, and the usual length of its match. */
 export interface Form {
   readonly source: string;
   readonly length: number;
 }
 
-/** Longer secrets are documents, of which programs print lines as they are. */
-const longestEscaped = 1000;
+/** Longer secrets are whole files, which commands print unescaped. */
+const maxEscapedLength = 1000;
 
 /**
- * A secret as programs write it: as it is, or with characters escaped as in JSON, Go's %q, C, URLs and shells, also twice; and all of it in
+ * The patterns for a secret in a command's output: verbatim, or with characters escaped as in JSON, Go's %q, C, URLs and shells, also twice; and all of it in
  * hexadecimal, also in groups.
  */
 export function writtenForms(secret: string): Form[] {
-  if (secret.length > longestEscaped) return [{ source: literally(secret), length: secret.length }];
+  if (secret.length > maxEscapedLength) return [{ source: literally(secret), length: secret.length }];
   // consecutive backslashes are one token: as several, one text would match them in many ways
   const tokens = secret.match(/\\+|[^\\]/gsu) ?? [];
-  const bytes = [...Buffer.from(secret, 'utf8')].map((byte) => anyCase(byte, 2));
+  const bytes = [...Buffer.from(secret, 'utf8')].map((byte) => hexPattern(byte, 2));
   return [
-    { source: tokens.map(anyWriting).join(''), length: secret.length },
+    { source: tokens.map(escapePattern).join(''), length: secret.length },
     { source: bytes.join('[ :]?'), length: 2 * bytes.length },
   ];
 }
 
-/** The ways to write one character, or several backslashes. Nobody escapes letters and digits. */
-function anyWriting(token: string): string {
+/** The pattern for all escapes of one character, or of a run of backslashes. Letters and digits are never escaped. */
+function escapePattern(token: string): string {
   if (/^[A-Za-z0-9]$/.test(token)) return token;
   if (token.startsWith('\\')) {
-    const byNumber = `(?:%(?:25)?5[cC]|\\\\{1,2}(?:0?134|x5[cC]|u005[cC]))`;
-    return `(?:${byNumber}{${token.length}}|\\\\{${token.length},${4 * token.length}})`;
+    const numericEscape = `(?:%(?:25)?5[cC]|\\\\{1,2}(?:0?134|x5[cC]|u005[cC]))`;
+    return `(?:${numericEscape}{${token.length}}|\\\\{${token.length},${4 * token.length}})`;
   }
   const bytes = [...Buffer.from(token, 'utf8')];
   const each = (write: (byte: number) => string) => bytes.map(write).join('');
   return `(?:${[
-    each((byte) => `%(?:25)?${anyCase(byte, 2)}`),
-    Array.from({ length: token.length }, (_, at) => `\\\\{1,2}u${anyCase(token.charCodeAt(at), 4)}`).join(''),
-    each((byte) => `\\\\{1,2}x${anyCase(byte, 2)}`),
+    each((byte) => `%(?:25)?${hexPattern(byte, 2)}`),
+    Array.from({ length: token.length }, (_, at) => `\\\\{1,2}u${hexPattern(token.charCodeAt(at), 4)}`).join(''),
+    each((byte) => `\\\\{1,2}x${hexPattern(byte, 2)}`),
     each((byte) => `\\\\{1,2}0?${byte.toString(8).padStart(3, '0')}`),
-    ...(others[token] ?? []),
+    ...(specialEscapes[token] ?? []),
     // last, because some characters are also the beginning of their form: a percent sign in URLs, a single quote in a shell
     `\\\\{0,3}${literally(token)}`,
   ].join('|')})`;
 }
 
-/** In forms of URLs, in single quotes of a shell, and by letters. */
-const others: Readonly<Record<string, readonly string[]>> = {
+/** Further escapes: in URL-encoded forms, in single quotes of a shell, and C-style such as \n. */
+const specialEscapes: Readonly<Record<string, readonly string[]>> = {
   ' ': ['\\+'],
   "'": [`'\\\\''`, `'"'"'`],
   '\n': ['\\\\{1,2}n'],
@@ -53,7 +53,7 @@ const others: Readonly<Record<string, readonly string[]>> = {
   '\f': ['\\\\{1,2}f'],
 };
 
-const anyCase = (value: number, digits: number): string =>
+const hexPattern = (value: number, digits: number): string =>
   value
     .toString(16)
     .padStart(digits, '0')

@@ -8,7 +8,7 @@ import { openJournal } from './journal.ts';
 import { decideSkips, maySkip, skippedInLatest, withSkips } from './skips.ts';
 import { createWorkspace, type Workspace } from '../workspace.ts';
 
-const never = new AbortController().signal;
+const signal = new AbortController().signal;
 let folder: string;
 let workspace: Workspace;
 beforeEach(async () => {
@@ -24,13 +24,17 @@ const steps = [
 ] as const;
 
 /** Creates a run in which these steps ended with these results. */
-async function ran(outcome: RunOutcome, outcomes: Readonly<Record<string, Outcome>>, skipped?: readonly string[]): Promise<void> {
+async function createRun(
+  outcome: RunOutcome,
+  outcomes: Readonly<Record<string, Outcome>>,
+  skipped?: readonly string[],
+): Promise<void> {
   const journal = await openJournal(workspace.journalOf(await workspace.newRun()), (text) => text);
-  const of = Object.keys(outcomes).length === 0 ? [] : steps;
+  const planned = Object.keys(outcomes).length === 0 ? [] : steps;
   const events: RunEvent[] = [
-    { at: 1, type: 'run-started', run: 'r', cluster: 'demo', steps: of },
+    { at: 1, type: 'run-started', run: 'r', cluster: 'demo', steps: planned },
     ...Object.entries(outcomes).map(
-      ([step, how]) => ({ at: 2, type: 'step-finished', step, outcome: how, problems: [] }) as const,
+      ([step, stepOutcome]) => ({ at: 2, type: 'step-finished', step, outcome: stepOutcome, problems: [] }) as const,
     ),
     { at: 3, type: 'run-finished', outcome, problems: [], ...(skipped && { skipped }) },
   ];
@@ -38,30 +42,30 @@ async function ran(outcome: RunOutcome, outcomes: Readonly<Record<string, Outcom
   await journal.close();
 }
 
-const decided = (...ids: string[]) =>
-  decideSkips(workspace, ids, 'ops@laptop', 7, never).catch((error: unknown) => {
+const trySkip = (...ids: string[]) =>
+  decideSkips(workspace, ids, 'ops@laptop', 7, signal).catch((error: unknown) => {
     if (error instanceof ProblemError) return error.problems;
     throw error;
   });
-const refused = (step: string, reason: 'unknown' | 'needed' | 'not-failed', may: string[]) =>
+const refusal = (step: string, reason: 'unknown' | 'needed' | 'not-failed', may: string[]) =>
   problem('run.cannot-skip', { step, reason, may });
 
 describe('deciding to skip steps', () => {
   it('is possible for steps that failed in the latest run and that the cluster does not need', async () => {
-    await ran('failed', { 'init/m1': 'failed', 'helm/m1': 'failed', 'helm/m2': 'changed' });
-    await ran('failed', {});
-    expect(await decided('helm/m1')).toEqual([{ step: 'helm/m1', by: 'ops@laptop', at: 7 }]);
-    expect(await maySkip(workspace, never)).toEqual(['helm/m1']);
-    expect(await decided('init/m1', 'helm/m1', 'helm/m2', 'helm/m9')).toEqual([
-      refused('init/m1', 'needed', ['helm/m1']),
-      refused('helm/m2', 'not-failed', ['helm/m1']),
-      refused('helm/m9', 'unknown', ['helm/m1']),
+    await createRun('failed', { 'init/m1': 'failed', 'helm/m1': 'failed', 'helm/m2': 'changed' });
+    await createRun('failed', {});
+    expect(await trySkip('helm/m1')).toEqual([{ step: 'helm/m1', by: 'ops@laptop', at: 7 }]);
+    expect(await maySkip(workspace, signal)).toEqual(['helm/m1']);
+    expect(await trySkip('init/m1', 'helm/m1', 'helm/m2', 'helm/m9')).toEqual([
+      refusal('init/m1', 'needed', ['helm/m1']),
+      refusal('helm/m2', 'not-failed', ['helm/m1']),
+      refusal('helm/m9', 'unknown', ['helm/m1']),
     ]);
   });
 
   it('does nothing without steps, and is refused if nothing was run', async () => {
-    expect(await decided()).toEqual([]);
-    expect(await decided('helm/m1')).toEqual([refused('helm/m1', 'unknown', [])]);
+    expect(await trySkip()).toEqual([]);
+    expect(await trySkip('helm/m1')).toEqual([refusal('helm/m1', 'unknown', [])]);
   });
 
   it('is remembered; a later decision about the same step replaces the earlier one', () => {
@@ -74,11 +78,11 @@ describe('deciding to skip steps', () => {
   });
 });
 
-it('the skipped steps of a cluster are those of the latest successful run', async () => {
+it('the skipped steps that are reported for a cluster are those of the latest successful run', async () => {
   expect(await skippedInLatest(workspace)).toEqual([]);
-  await ran('success', { 'helm/m1': 'skipped' }, ['helm/m1']);
-  await ran('failed', { 'init/m1': 'failed' });
+  await createRun('success', { 'helm/m1': 'skipped' }, ['helm/m1']);
+  await createRun('failed', { 'init/m1': 'failed' });
   expect(await skippedInLatest(workspace)).toEqual(['helm/m1']);
-  await ran('success', { 'helm/m1': 'changed' });
+  await createRun('success', { 'helm/m1': 'changed' });
   expect(await skippedInLatest(workspace)).toEqual([]);
 });

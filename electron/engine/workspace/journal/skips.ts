@@ -21,14 +21,14 @@ export async function decideSkips(
   signal: AbortSignal,
 ): Promise<Skip[]> {
   if (steps.length === 0) return [];
-  const known = await latestSteps(workspace, signal);
-  const may = skippableIn(known);
+  const latest = await latestSteps(workspace, signal);
+  const allowed = filterSkippable(latest);
   const refused = steps
-    .filter((step) => !may.includes(step))
+    .filter((step) => !allowed.includes(step))
     .map((step) => {
-      const { status, skippable } = known.find(({ id }) => id === step) ?? {};
+      const { status, skippable } = latest.find(({ id }) => id === step) ?? {};
       const reason = status === undefined ? 'unknown' : skippable ? 'not-failed' : 'needed';
-      return problem('run.cannot-skip', { step, reason, may });
+      return problem('run.cannot-skip', { step, reason, may: allowed });
     });
   throwAll(refused);
   return steps.map((step) => ({ step, by, at }));
@@ -36,7 +36,7 @@ export async function decideSkips(
 
 /** The steps that failed in the latest run with steps and may be skipped. */
 export const maySkip = async (workspace: Workspace, signal: AbortSignal): Promise<StepId[]> =>
-  skippableIn(await latestSteps(workspace, signal));
+  filterSkippable(await latestSteps(workspace, signal));
 
 /** Combines earlier and new decisions; for the same step the new one counts. */
 export const withSkips = (before: readonly Skip[], decided: readonly Skip[]): Skip[] => [
@@ -53,7 +53,7 @@ export async function skippedInLatest(workspace: Workspace): Promise<readonly St
   return [];
 }
 
-const skippableIn = (steps: readonly StepState[]): StepId[] =>
+const filterSkippable = (steps: readonly StepState[]): StepId[] =>
   steps.flatMap(({ id, status, skippable }) => (skippable && status === 'failed' ? [id] : []));
 
 async function latestSteps(workspace: Workspace, signal: AbortSignal): Promise<StepState[]> {

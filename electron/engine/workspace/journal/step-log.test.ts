@@ -16,28 +16,28 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-const never = new AbortController().signal;
+const signal = new AbortController().signal;
 const output = (step: string, line: string, at = 1): RunEvent => ({ at, type: 'step-output', step, line });
 const write = (events: readonly RunEvent[]) => appendFile(path, events.map((event) => `${JSON.stringify(event)}\n`).join(''));
 
 describe('the output of a step', () => {
   test('is read in pages while the journal grows, also between the output of other steps', async () => {
     const log = new StepLog(path);
-    expect(await log.page('a', 0, 10, never)).toEqual({ total: 0, lines: [] });
+    expect(await log.page('a', 0, 10, signal)).toEqual({ total: 0, lines: [] });
     const line = (i: number) => `line ${i} ${'x'.repeat(200)}`;
     const events = Array.from({ length: 9000 }, (_, i) => output(i % 3 === 0 ? 'a' : 'b', line(i), i));
     await write(events.slice(0, 5000));
-    expect((await log.page('a', 0, 1, never)).total).toBe(1667);
+    expect((await log.page('a', 0, 1, signal)).total).toBe(1667);
     await write(events.slice(5000));
-    const { total, lines } = await log.page('a', 2000, 500, never);
+    const { total, lines } = await log.page('a', 2000, 500, signal);
     expect(total).toBe(3000);
     expect(lines).toEqual(Array.from({ length: 500 }, (_, i) => ({ at: (2000 + i) * 3, line: line((2000 + i) * 3) })));
-    expect((await log.page('a', 2990, 500, never)).lines).toHaveLength(10);
-    expect((await log.page('a', 5000, 5, never)).lines).toEqual([]);
+    expect((await log.page('a', 2990, 500, signal)).lines).toHaveLength(10);
+    expect((await log.page('a', 5000, 5, signal)).lines).toEqual([]);
     await log.close();
   });
 
-  test('is complete for any journal and any page', async () => {
+  test('has the right lines for any journal, offset and page size', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(fc.record({ step: fc.constantFrom('a', 'b'), line: fc.string({ unit: 'grapheme' }) }), { maxLength: 40 }),
@@ -48,7 +48,7 @@ describe('the output of a step', () => {
           await write(printed.map(({ step, line }) => output(step, line)));
           const log = new StepLog(path);
           const all = printed.filter(({ step }) => step === 'a').map(({ line }) => line);
-          const page = await log.page('a', from, count, never);
+          const page = await log.page('a', from, count, signal);
           await log.close();
           expect(page.total).toBe(all.length);
           expect(page.lines.map(({ line }) => line)).toEqual(all.slice(from, from + count));
@@ -69,12 +69,12 @@ describe('following a journal', () => {
       title: 'prepare',
       host: 'm1',
     }));
-    const begun: RunEvent = { at: 1, type: 'run-started', run: 'r', cluster: 'c', steps };
-    const text = `${JSON.stringify(begun)}\n`;
+    const startEvent: RunEvent = { at: 1, type: 'run-started', run: 'r', cluster: 'c', steps };
+    const text = `${JSON.stringify(startEvent)}\n`;
     await appendFile(path, text.slice(0, 300_000));
     expect(await follower.next()).toBeUndefined();
     await appendFile(path, text.slice(300_000));
-    expect(await follower.next()).toEqual([begun]);
+    expect(await follower.next()).toEqual([startEvent]);
     await write([output('a', 'one'), output('b', 'two'), output('a', 'three')]);
     expect(await follower.next()).toEqual([output('b', 'two'), output('a', 'three')]);
     await follower.close();

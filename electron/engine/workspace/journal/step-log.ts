@@ -10,13 +10,13 @@ export interface LogPage {
 }
 
 /** Which blocks of the journal have output of a step, and how many of its lines come before each block. */
-interface Places {
+interface StepIndex {
   readonly blocks: number[];
   readonly before: number[];
   total: number;
 }
 
-const isOutput = '"type":"step-output"';
+const outputMarker = '"type":"step-output"';
 
 /**
  * Finds the output of steps in a journal that may have millions of lines and still grow. The journal is read once. Only an index
@@ -26,7 +26,7 @@ export class StepLog {
   readonly #path: string;
   readonly #lines: GrowingLines;
   readonly #blocks: Omit<Block, 'lines'>[] = [];
-  readonly #steps = new Map<string, Places>();
+  readonly #steps = new Map<string, StepIndex>();
   /** Reads one after the other; never rejects. */
   #reading: Promise<unknown> = Promise.resolve();
 
@@ -38,14 +38,14 @@ export class StepLog {
   /** `count` lines of a step's output, starting at `from`. @throws {ProblemError} `workspace.unusable`, `run.journal-broken` */
   async page(step: string, from: number, count: number, signal: AbortSignal): Promise<LogPage> {
     await this.#catchUp(signal);
-    const places = this.#steps.get(step);
-    if (places === undefined) return { total: 0, lines: [] };
-    const { total, blocks, before } = places;
+    const stepIndex = this.#steps.get(step);
+    if (stepIndex === undefined) return { total: 0, lines: [] };
+    const { total, blocks, before } = stepIndex;
     const lines: { at: number; line: string }[] = [];
     for (let i = lastNotAfter(before, from); i < blocks.length && lines.length < count; i++) {
       signal.throwIfAborted();
-      const ofBlock = await this.#linesIn(blocks[i] ?? 0, step);
-      lines.push(...ofBlock.slice(Math.max(0, from - (before[i] ?? 0))));
+      const blockLines = await this.#readOutputLines(blocks[i] ?? 0, step);
+      lines.push(...blockLines.slice(Math.max(0, from - (before[i] ?? 0))));
     }
     return { total, lines: lines.slice(0, count) };
   }
@@ -65,30 +65,30 @@ export class StepLog {
     return read;
   }
 
-  #index({ lines, ...place }: Block): void {
-    const block = this.#blocks.push(place) - 1;
+  #index({ lines, ...position }: Block): void {
+    const block = this.#blocks.push(position) - 1;
     for (const line of lines) {
-      if (!line.includes(isOutput)) continue;
+      if (!line.includes(outputMarker)) continue;
       const { type, step } = subjectOf(line);
       if (type !== 'step-output') continue;
-      let places = this.#steps.get(step);
-      if (places === undefined) this.#steps.set(step, (places = { blocks: [], before: [], total: 0 }));
-      if (places.blocks.at(-1) !== block) {
-        places.blocks.push(block);
-        places.before.push(places.total);
+      let stepIndex = this.#steps.get(step);
+      if (stepIndex === undefined) this.#steps.set(step, (stepIndex = { blocks: [], before: [], total: 0 }));
+      if (stepIndex.blocks.at(-1) !== block) {
+        stepIndex.blocks.push(block);
+        stepIndex.before.push(stepIndex.total);
       }
-      places.total += 1;
+      stepIndex.total += 1;
     }
   }
 
-  async #linesIn(index: number, step: string): Promise<{ at: number; line: string }[]> {
-    const place = this.#blocks[index];
-    if (place === undefined) return [];
-    const bytes = Buffer.alloc(place.bytes);
+  async #readOutputLines(index: number, step: string): Promise<{ at: number; line: string }[]> {
+    const position = this.#blocks[index];
+    if (position === undefined) return [];
+    const bytes = Buffer.alloc(position.bytes);
     try {
       const file = await openPlain(this.#path);
       try {
-        await file?.read(bytes, 0, bytes.length, place.offset);
+        await file?.read(bytes, 0, bytes.length, position.offset);
       } finally {
         await file?.close();
       }
@@ -96,19 +96,19 @@ export class StepLog {
       throw unusable(this.#path, error);
     }
     return linesOf(bytes).flatMap((line, i) => {
-      if (!line.includes(isOutput) || subjectOf(line).step !== step) return [];
-      const event = parseEvent(line, this.#path, place.first + i);
+      if (!line.includes(outputMarker) || subjectOf(line).step !== step) return [];
+      const event = parseEvent(line, this.#path, position.first + i);
       return event.type === 'step-output' ? [{ at: event.at, line: event.line }] : [];
     });
   }
 }
 
 /** The index of the last number that is not above `limit`, in an ascending list; 0 if all are above it. */
-function lastNotAfter(rising: readonly number[], limit: number): number {
-  let [low, high] = [0, rising.length - 1];
+function lastNotAfter(ascending: readonly number[], limit: number): number {
+  let [low, high] = [0, ascending.length - 1];
   while (low < high) {
     const middle = Math.ceil((low + high) / 2);
-    if ((rising[middle] ?? 0) <= limit) low = middle;
+    if ((ascending[middle] ?? 0) <= limit) low = middle;
     else high = middle - 1;
   }
   return low;

@@ -4,21 +4,21 @@ import type { Workspace } from '../workspace.ts';
 import { journalEnds } from './journal-ends.ts';
 
 /**
- * Whether a cluster was ever finished, even if later runs failed: a run succeeded, here or in the workspace that this one was
+ * Whether a cluster was ever fully deployed, even if later runs failed: a run succeeded, here or in the workspace that this one was
  * copied from. Copies from earlier versions only record that something was applied, which counts if they have no runs of their
  * own.
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function wasFinished(workspace: Workspace): Promise<boolean> {
   if ((await readRecord(workspace.dir))?.stage === 'standing') return true;
-  let ran = false;
+  let hasRuns = false;
   for (const run of (await workspace.runs()).toReversed()) {
     if (await hasEndedCluster(workspace, run)) return false;
     const ends = await journalEnds(workspace.journalOf(run));
     if (ends?.end?.outcome === 'success') return true;
-    ran ||= ends !== undefined;
+    hasRuns ||= ends !== undefined;
   }
   const copy = await readHandedOver(workspace.dir);
   if (copy !== undefined) return copy.stood;
-  return !ran && (await isBegun(workspace.dir));
+  return !hasRuns && (await isBegun(workspace.dir));
 }

@@ -26,13 +26,13 @@ export async function forgetKeys(
   try {
     // a directory that has been replaced by a link would lead to somebody else's files
     await refuseForeignWorkspace(dir);
-    // a locked or damaged vault is erased all the same
+    // a locked or damaged vault is erased too
     const secrets = await vault.names().catch(() => []);
-    const files = await filesWithKeys(workspace);
+    const files = await listFilesWithKeys(workspace);
     const record = { at: new Date().toISOString(), by, secrets: [...secrets], files };
     await recordErasure(dir, record);
     await vault.erase();
-    // what a killed writer or a synchronised folder has left are whole copies
+    // temporary files of a killed writer and conflict files of a sync tool are full copies of the vault
     for (const name of await readdir(dir)) if (copyOfVault.test(name)) await eraseFile(join(dir, name));
     for (const file of files) await eraseFile(join(dir, file));
     return record;
@@ -52,18 +52,20 @@ export async function refuseForgotten(dir: string): Promise<void> {
 }
 
 /** Archives count as containing keys, since an encrypted one cannot be checked. */
-const sealedAway = /\.(zip|p12|pfx)$/i;
-const key = /-----BEGIN [A-Z ]*PRIVATE KEY-----|client-key-data|LS0tLS1CRUdJTi[\w+/]*UFJJVkFURSBLRVk/;
+const archiveName = /\.(zip|p12|pfx)$/i;
+const privateKeyPattern = /-----BEGIN [A-Z ]*PRIVATE KEY-----|client-key-data|LS0tLS1CRUdJTi[\w+/]*UFJJVkFURSBLRVk/;
 
 /** The exports that contain keys, or may contain them. */
-async function filesWithKeys({ dir, exports }: Workspace): Promise<string[]> {
+async function listFilesWithKeys({ dir, exports }: Workspace): Promise<string[]> {
   try {
     const entries = await readdir(exports, { recursive: true, withFileTypes: true });
     const paths = entries.filter((entry) => entry.isFile()).map(({ parentPath, name }) => join(parentPath, name));
-    const holds = await Promise.all(
-      paths.map(async (path) => sealedAway.test(path) || key.test((await readPlain(path))?.toString('latin1') ?? '')),
+    const hasKey = await Promise.all(
+      paths.map(
+        async (path) => archiveName.test(path) || privateKeyPattern.test((await readPlain(path))?.toString('latin1') ?? ''),
+      ),
     );
-    return paths.filter((_, i) => holds[i]).map((path) => relative(dir, path).split(sep).join('/'));
+    return paths.filter((_, i) => hasKey[i]).map((path) => relative(dir, path).split(sep).join('/'));
   } catch (error) {
     throw unusable(exports, error);
   }

@@ -21,7 +21,7 @@ const cost = { N: 16, r: 1, p: 1 };
 const signal = new AbortController().signal;
 const by = 'ops@bastion';
 const key = '-----BEGIN PRIVATE KEY-----\nbWFya2Vk\n-----END PRIVATE KEY-----\n';
-const problemOf = (work: Promise<unknown>) =>
+const catchProblem = (work: Promise<unknown>) =>
   work.then(
     () => 'nothing',
     (error: unknown) => (error instanceof ProblemError ? error.problems[0] : error),
@@ -44,17 +44,17 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true }));
 const handOver = (passphrase = 'their words') => handOverVault(workspace, { to: copy, passphrase, by }, signal, { cost });
 
-describe('a hand-over', () => {
+describe('a handover of a workspace', () => {
   test('copies the cluster’s keys, under the new passphrase, and the certificates, but none of the operator’s secrets', async () => {
     const { record } = await handOver();
-    const theirs = await openWorkspace(copy, { cost });
-    expect(theirs.cluster).toEqual(workspace.cluster);
-    expect(await theirs.readSpec()).toBe('name: demo\n');
-    expect(await theirs.vault.state()).toBe('locked');
-    expect(await problemOf(theirs.vault.unlock('three masts'))).toMatchObject({ code: 'vault.wrong-passphrase' });
-    await theirs.vault.unlock('their words');
-    expect(await theirs.vault.names()).toEqual(['pki.kubernetes-ca.key']);
-    expect(await theirs.vault.get('pki.kubernetes-ca.key')).toBe(key);
+    const copied = await openWorkspace(copy, { cost });
+    expect(copied.cluster).toEqual(workspace.cluster);
+    expect(await copied.readSpec()).toBe('name: demo\n');
+    expect(await copied.vault.state()).toBe('locked');
+    expect(await catchProblem(copied.vault.unlock('three masts'))).toMatchObject({ code: 'vault.wrong-passphrase' });
+    await copied.vault.unlock('their words');
+    expect(await copied.vault.names()).toEqual(['pki.kubernetes-ca.key']);
+    expect(await copied.vault.get('pki.kubernetes-ca.key')).toBe(key);
     expect(await readFile(join(copy, 'pki', 'pki.kubernetes-ca.crt'), 'utf8')).toBe('certificate');
     expect((await stat(copy)).mode & 0o777).toBe(0o700);
     expect(record).toMatchObject({ by, to: copy, secrets: 1 });
@@ -73,52 +73,52 @@ describe('a hand-over', () => {
     );
     while (!writer.complete) await writer.write(content.subarray(writer.written, writer.written + pieceSize));
     await writer.close();
-    const about: Backup = {
+    const metadata: Backup = {
       schema: 'barque-backup/v1',
       ...{ name, cluster: clusterUid, host: 'm1', snapshot },
       ...{ etcd: { version: '3.6.5', revision: '9' }, record: recordFor(specOf(), 'standing') },
     };
-    await saveBackupMetadata(workspace, about);
+    await saveBackupMetadata(workspace, metadata);
 
     await handOver();
-    const theirs = await openWorkspace(copy, { cost });
-    expect(await listBackups(theirs)).toEqual([about]);
-    await theirs.vault.unlock('their words');
-    const pieces: Buffer[] = [];
-    for await (const piece of snapshotBlobs(theirs, [about]).open(snapshot.digest)) pieces.push(Buffer.from(piece));
-    expect(Buffer.concat(pieces).equals(content)).toBe(true);
+    const copied = await openWorkspace(copy, { cost });
+    expect(await listBackups(copied)).toEqual([metadata]);
+    await copied.vault.unlock('their words');
+    const chunks: Buffer[] = [];
+    for await (const chunk of snapshotBlobs(copied, [metadata]).open(snapshot.digest)) chunks.push(Buffer.from(chunk));
+    expect(Buffer.concat(chunks).equals(content)).toBe(true);
   });
 
   test('is refused if the target is not empty, and is not recorded if it fails', async () => {
     await mkdir(copy, { recursive: true });
     await writeFile(join(copy, 'letter.txt'), '');
-    expect(await problemOf(handOver())).toMatchObject({ code: 'workspace.exists' });
+    expect(await catchProblem(handOver())).toMatchObject({ code: 'workspace.exists' });
     await rm(join(copy, 'letter.txt'));
-    expect(await problemOf(handOver('short'))).toMatchObject({ code: 'vault.passphrase-short' });
+    expect(await catchProblem(handOver('short'))).toMatchObject({ code: 'vault.passphrase-short' });
     workspace.vault.lock();
-    expect(await problemOf(handOver())).toMatchObject({ code: 'vault.locked' });
+    expect(await catchProblem(handOver())).toMatchObject({ code: 'vault.locked' });
     expect(await readdir(copy)).toEqual([]);
     expect((await readKeyRecords(workspace.dir)).handedOver).toEqual([]);
   });
 });
 
-describe('files behind a link', () => {
-  const linked = async (name: string) => {
+describe('workspace files behind a symlink', () => {
+  const replaceWithSymlink = async (name: string) => {
     await rename(join(workspace.dir, name), join(dir, 'elsewhere'));
     await symlink(join(dir, 'elsewhere'), join(workspace.dir, name));
   };
 
   test.each(['cluster.yaml', 'pki', 'pki/pki.kubernetes-ca.crt'])('are not copied: %s', async (name) => {
-    await linked(name);
-    expect(await problemOf(handOver())).toMatchObject({ code: 'workspace.link', params: { path: join(workspace.dir, name) } });
+    await replaceWithSymlink(name);
+    expect(await catchProblem(handOver())).toMatchObject({ code: 'workspace.link', params: { path: join(workspace.dir, name) } });
     expect((await readKeyRecords(workspace.dir)).handedOver).toEqual([]);
   });
 
   test('are not erased: a linked directory is refused before anything is erased, a link inside is removed', async () => {
     await writeFile(join(dir, 'mine.zip'), 'somebody else’s');
     await symlink(join(dir, 'mine.zip'), join(workspace.exports, 'theirs.zip'));
-    await linked('exports');
-    expect(await problemOf(forgetKeys(workspace, { confirmed: 'demo', by }))).toMatchObject({ code: 'workspace.link' });
+    await replaceWithSymlink('exports');
+    expect(await catchProblem(forgetKeys(workspace, { confirmed: 'demo', by }))).toMatchObject({ code: 'workspace.link' });
     expect(await workspace.vault.get('pki.kubernetes-ca.key')).toBe(key);
     expect(await readdir(join(dir, 'elsewhere'))).toContain('demo.zip');
 
@@ -129,17 +129,17 @@ describe('files behind a link', () => {
   });
 
   test('are not used as the vault', async () => {
-    await linked('vault.json');
-    expect(await problemOf(forgetKeys(workspace, { confirmed: 'demo', by }))).toMatchObject({ code: 'workspace.link' });
+    await replaceWithSymlink('vault.json');
+    expect(await catchProblem(forgetKeys(workspace, { confirmed: 'demo', by }))).toMatchObject({ code: 'workspace.link' });
     expect(await readFile(join(dir, 'elsewhere'), 'utf8')).toContain('barque-vault');
   });
 });
 
 describe('erasing the keys', () => {
   test('needs the cluster’s name, and no run in progress', async () => {
-    expect(await problemOf(forgetKeys(workspace, { confirmed: 'Demo', by }))).toMatchObject({ code: 'vault.not-confirmed' });
+    expect(await catchProblem(forgetKeys(workspace, { confirmed: 'Demo', by }))).toMatchObject({ code: 'vault.not-confirmed' });
     const lease = await takeLease(workspace.dir, 'run');
-    expect(await problemOf(forgetKeys(workspace, { confirmed: 'demo', by }))).toMatchObject({ code: 'workspace.held' });
+    expect(await catchProblem(forgetKeys(workspace, { confirmed: 'demo', by }))).toMatchObject({ code: 'workspace.held' });
     await lease.release();
     expect(await workspace.vault.get('pki.kubernetes-ca.key')).toBe(key);
     expect((await readKeyRecords(workspace.dir)).erased).toBeUndefined();
@@ -164,7 +164,7 @@ describe('erasing the keys', () => {
     expect(await readdir(workspace.exports)).toEqual(['report.en.md']);
     expect(await readdir(workspace.pki)).toEqual(['pki.kubernetes-ca.crt']);
     expect(await workspace.vault.state()).toBe('plain');
-    const refused = await problemOf(savedMaterial(workspace));
+    const refused = await catchProblem(savedMaterial(workspace));
     expect(refused).toMatchObject({ code: 'vault.forgotten', params: { by, at: record.at, to: [copy] } });
   });
 

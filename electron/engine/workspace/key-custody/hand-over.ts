@@ -29,31 +29,31 @@ const files = [
 /**
  * Copies a workspace for somebody else to `to`, which must be empty or not exist: the cluster's keys under `passphrase`, its
  * certificates, its spec and its backups, but not the operator's passwords. The copy is opened again and compared before it is recorded as
- * handed over; one that could not be finished is removed. Nothing is erased here.
+ * handed over; an incomplete copy is removed. Nothing is erased here.
  * @param by `user@machine`
- * @returns the record, and the names of backups that could not be opened and were left out
+ * @returns the record, and the names of backups that could not be decrypted and were left out
  * @throws {ProblemError} `workspace.exists`, `workspace.unusable`, `vault.locked`, `vault.passphrase-short`,
  * `vault.copy-differs`, `workspace.link`, `workspace.held`, `backup.no-room-here`
  */
 export async function handOverVault(
   workspace: Workspace,
-  { to, passphrase, by }: Told,
+  { to, passphrase, by }: HandoverOptions,
   signal: AbortSignal,
   options: FileVaultOptions = {},
 ): Promise<HandedOver> {
   const copy = resolve(to);
   await refuseForeignWorkspace(workspace.dir);
   await makeDirectory(copy);
-  const there = await readdir(copy).catch((error: unknown) => Promise.reject(unusable(copy, error)));
-  if (there.length > 0) throw new ProblemError(problem('workspace.exists', { path: copy }));
-  // a backup or a renewal in progress would be copied by half
+  const entries = await readdir(copy).catch((error: unknown) => Promise.reject(unusable(copy, error)));
+  if (entries.length > 0) throw new ProblemError(problem('workspace.exists', { path: copy }));
+  // a backup or a renewal in progress would be copied in an inconsistent state
   const lease = await takeLease(workspace.dir, 'hand-over');
-  // large backups may take longer than the vault stays unlocked by itself
+  // large backups may take longer than the vault's auto-lock timeout
   const release = workspace.vault.hold();
   try {
-    const made = await fill(copy, workspace, { passphrase, by }, signal, options);
-    await recordHandOver(workspace.dir, made.record);
-    return made;
+    const result = await writeCopy(copy, workspace, { passphrase, by }, signal, options);
+    await recordHandOver(workspace.dir, result.record);
+    return result;
   } catch (error) {
     for (const name of await readdir(copy)) await rm(join(copy, name), { recursive: true });
     throw error;
@@ -63,7 +63,7 @@ export async function handOverVault(
   }
 }
 
-interface Told {
+interface HandoverOptions {
   readonly to: string;
   readonly passphrase: string;
   readonly by: string;
@@ -73,11 +73,11 @@ export interface HandedOver {
   readonly leftOut: readonly string[];
 }
 
-/** Makes the copy in an empty directory, and compares it. */
-async function fill(
+/** Writes the copy into an empty directory, and verifies it. */
+async function writeCopy(
   copy: string,
   workspace: Workspace,
-  { passphrase, by }: Omit<Told, 'to'>,
+  { passphrase, by }: Omit<HandoverOptions, 'to'>,
   signal: AbortSignal,
   options: FileVaultOptions,
 ): Promise<HandedOver> {
@@ -86,10 +86,10 @@ async function fill(
   signal.throwIfAborted();
 
   const path = join(copy, 'vault.json');
-  const theirs = new FileVault(path, options);
-  await theirs.protect(passphrase);
-  await theirs.setAll(secrets);
-  theirs.lock();
+  const copiedVault = new FileVault(path, options);
+  await copiedVault.protect(passphrase);
+  await copiedVault.setAll(secrets);
+  copiedVault.lock();
   for (const directory of ['pki', 'runs', 'exports']) await makeDirectory(join(copy, directory));
   const certificates = (await readdir(workspace.pki)).map((name) => join('pki', name));
   for (const file of [...certificates, ...files]) {
@@ -103,11 +103,11 @@ async function fill(
   const at = new Date().toISOString();
   await markHandedOver(copy, { at, by, stood: await wasFinished(workspace) });
 
-  const again = new FileVault(path, options);
-  await again.unlock(passphrase);
-  const found = await again.getAll(await again.names());
-  again.lock();
-  const sameSecrets = JSON.stringify(sorted(found)) === JSON.stringify(sorted(secrets));
+  const reopened = new FileVault(path, options);
+  await reopened.unlock(passphrase);
+  const readBack = await reopened.getAll(await reopened.names());
+  reopened.lock();
+  const sameSecrets = JSON.stringify(sorted(readBack)) === JSON.stringify(sorted(secrets));
   const sameFiles = await Promise.all(
     certificates.map(async (file) => (await readOwn(join(copy, file))) === (await readOwn(join(workspace.dir, file)))),
   );
