@@ -3,10 +3,10 @@ import type { Language } from '../../shared/model/language.ts';
 
 const text = z.string().optional();
 const flag = z.boolean().default(false);
-const several = z.array(z.string()).default([]);
+const list = z.array(z.string()).default([]);
 
-/** All options by their long names. The definition of a command says which of them it takes. */
-const given = z.object({
+/** All options by their long names. Each command's definition lists the ones it accepts. */
+const optionsSchema = z.object({
   file: text,
   bundle: text,
   workspace: text,
@@ -24,9 +24,9 @@ const given = z.object({
   until: text,
   'timeout-factor': text,
   only: text,
-  node: several,
-  skip: several,
-  image: several,
+  node: list,
+  skip: list,
+  image: list,
   owner: text,
   customer: text,
   project: text,
@@ -34,14 +34,14 @@ const given = z.object({
   workers: text,
   speed: text,
   user: text,
-  group: several,
+  group: list,
   days: text,
   ttl: text,
   run: text,
   metrics: text,
   batch: text,
-  service: several,
-  fault: several,
+  service: list,
+  fault: list,
   reboot: text,
   unplug: text,
   'dry-run': flag,
@@ -64,34 +64,34 @@ const given = z.object({
   json: flag,
 });
 
-/** What a command was asked for: its options by their long names. */
-export interface Arguments extends z.infer<typeof given> {
-  /** The word behind the command: a file, an address, an id. */
+/** The parsed arguments of a command: its options by their long names. */
+export interface Arguments extends z.infer<typeof optionsSchema> {
+  /** The positional argument: a file, an address or an id. */
   readonly operand: string | undefined;
 }
 
 export const argumentsOf = (operand: string | undefined, values: Readonly<Record<string, unknown>>): Arguments => ({
-  ...given.parse(values),
+  ...optionsSchema.parse(values),
   operand,
 });
 
-/** A wrong call, with the reason in both languages. */
+/** An invalid invocation, with the reason in both languages. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
   readonly said: Readonly<Record<Language, string>>;
 
-  constructor(said: string | Readonly<Record<Language, string>>) {
-    const words = typeof said === 'string' ? { en: said, zh: said } : said;
-    super(words.en);
-    this.said = words;
+  constructor(reason: string | Readonly<Record<Language, string>>) {
+    const localized = typeof reason === 'string' ? { en: reason, zh: reason } : reason;
+    super(localized.en);
+    this.said = localized;
   }
 }
 
-/** A value that cannot be used. @param expected what would be valid */
-export function wrongValue(given: string, expected: string | Readonly<Record<Language, string>>): UsageError {
-  const words = typeof expected === 'string' ? { en: expected, zh: expected } : expected;
-  return new UsageError({ en: `${given}: expected ${words.en}`, zh: `${given}：应为 ${words.zh}` });
+/** The error for an invalid value. @param expected describes the valid values */
+export function wrongValue(value: string, expected: string | Readonly<Record<Language, string>>): UsageError {
+  const localized = typeof expected === 'string' ? { en: expected, zh: expected } : expected;
+  return new UsageError({ en: `${value}: expected ${localized.en}`, zh: `${value}：应为 ${localized.zh}` });
 }
 
-/** A required option or operand that is missing. */
+/** The error for a missing option or operand. */
 export const missing = (en: string, zh = en): UsageError => new UsageError({ en: `${en} is missing`, zh: `缺少 ${zh}` });

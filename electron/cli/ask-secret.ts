@@ -1,6 +1,6 @@
 import { StringDecoder } from 'node:string_decoder';
 
-/** A terminal that a person sits at. */
+/** An interactive terminal. */
 export interface Terminal {
   readonly input: NodeJS.ReadableStream & { setRawMode(on: boolean): unknown };
   readonly output: { write(text: string): unknown };
@@ -9,36 +9,35 @@ export interface Terminal {
 }
 
 /**
- * Asks for a secret on a terminal without showing what is typed. Enter finishes, Backspace removes a character, Ctrl-U
- * everything.
+ * Prompts for a secret without echo. Enter submits, Backspace erases a character, Ctrl-U erases the line.
  * @throws the signal's reason
  */
 export async function askSecret(question: string, { input, output, interrupt }: Terminal, signal: AbortSignal): Promise<string> {
   signal.throwIfAborted();
   input.setRawMode(true);
   output.write(`${question}: `);
-  let take: (chunk: Buffer | string) => void = () => undefined;
-  let abort: () => void = () => undefined;
+  let onData: (chunk: Buffer | string) => void = () => undefined;
+  let onAbort: () => void = () => undefined;
   try {
     return await new Promise<string>((resolve, reject) => {
       let typed = '';
       const decoder = new StringDecoder('utf8');
-      take = (chunk) => {
+      onData = (chunk) => {
         typed += typeof chunk === 'string' ? chunk : decoder.write(chunk);
         if (typed.includes('\u0003')) interrupt();
         const end = typed.search(/[\r\n]/);
-        if (end >= 0) resolve(edited(typed.slice(0, end)));
+        if (end >= 0) resolve(applyLineEditing(typed.slice(0, end)));
       };
-      abort = () => {
+      onAbort = () => {
         reject(signal.reason instanceof Error ? signal.reason : new Error('aborted'));
       };
-      signal.addEventListener('abort', abort, { once: true });
-      input.on('data', take);
+      signal.addEventListener('abort', onAbort, { once: true });
+      input.on('data', onData);
       input.resume();
     });
   } finally {
-    input.off('data', take);
-    signal.removeEventListener('abort', abort);
+    input.off('data', onData);
+    signal.removeEventListener('abort', onAbort);
     input.pause();
     input.setRawMode(false);
     output.write('\n');
@@ -46,12 +45,12 @@ export async function askSecret(question: string, { input, output, interrupt }: 
 }
 
 /** The escape sequences of arrow keys and of pasted text. Built from a string, because ESC is invisible in editors. */
-const sequences = new RegExp(`${String.fromCharCode(27)}(\\[[0-9;]*[ -/]*[@-~]|O.)`, 'g');
+const escapeSequences = new RegExp(`${String.fromCharCode(27)}(\\[[0-9;]*[ -/]*[@-~]|O.)`, 'g');
 
 /** The text that the typed keys produce. Escape sequences are removed at the end, because they may arrive in pieces. */
-function edited(keys: string): string {
+function applyLineEditing(keys: string): string {
   let text: string[] = [];
-  for (const key of keys.replace(sequences, '')) {
+  for (const key of keys.replace(escapeSequences, '')) {
     if (key === '\u0015') text = [];
     else if (key === '\u007f' || key === '\b') text.pop();
     else if (key >= ' ' || key === '\t') text.push(key);

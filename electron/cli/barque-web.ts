@@ -1,4 +1,4 @@
-// `barque-web.mjs` of the first release: the same as `barque web`.
+// `barque-web.mjs`, an alias of `barque web` that the first release shipped.
 import { start } from './start.ts';
 
 await start('web');

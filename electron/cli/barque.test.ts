@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 
-test('ends without an error if the reader of its output is gone (`| head`)', async () => {
+test('exits without an error when stdout is closed early (`| head`)', async () => {
   const program = join(import.meta.dirname, 'barque.ts');
   const child = spawn(process.execPath, ['--import', 'tsx', program, '--help'], { stdio: ['ignore', 'pipe', 'pipe'] });
   // closed before anything is written

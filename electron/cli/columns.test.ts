@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { cut, padTo, widthOf } from './columns.ts';
 
-describe('columns of a terminal', () => {
+describe('terminal columns', () => {
   test.each([
     ['', 0],
     ['etcd', 4],
@@ -12,27 +12,27 @@ describe('columns of a terminal', () => {
     ['𠀀', 2],
     ['🚢', 2],
     ['█░…', 3],
-  ])('%j takes %i', (text, columns) => {
+  ])('%j is %i columns wide', (text, columns) => {
     expect(widthOf(text)).toBe(columns);
   });
 
-  const mixed = fc.string({ unit: fc.constantFrom('a', ' ', '节', '🚢', '𠀀', '-'), maxLength: 40 });
+  const mixedWidthText = fc.string({ unit: fc.constantFrom('a', ' ', '节', '🚢', '𠀀', '-'), maxLength: 40 });
 
-  test('a text is cut to the longest beginning that fits', () => {
+  test('truncates a text to the longest prefix that fits', () => {
     fc.assert(
-      fc.property(mixed, fc.nat(60), (text, width) => {
-        const kept = cut(text, width);
-        expect(text.startsWith(kept)).toBe(true);
-        expect(() => encodeURIComponent(kept), 'half a character').not.toThrow();
-        expect(widthOf(kept)).toBeLessThanOrEqual(width);
-        if (kept !== text) expect(widthOf(kept)).toBeGreaterThanOrEqual(width - 1);
+      fc.property(mixedWidthText, fc.nat(60), (text, width) => {
+        const truncated = cut(text, width);
+        expect(text.startsWith(truncated)).toBe(true);
+        expect(() => encodeURIComponent(truncated), 'half a character').not.toThrow();
+        expect(widthOf(truncated)).toBeLessThanOrEqual(width);
+        if (truncated !== text) expect(widthOf(truncated)).toBeGreaterThanOrEqual(width - 1);
       }),
     );
   });
 
-  test('columns are aligned in every script', () => {
+  test('pads to the same width in every writing system', () => {
     fc.assert(
-      fc.property(mixed, fc.nat(60), (text, width) => {
+      fc.property(mixedWidthText, fc.nat(60), (text, width) => {
         expect(widthOf(padTo(text, width))).toBe(Math.max(width, widthOf(text)));
       }),
     );

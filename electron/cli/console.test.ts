@@ -9,7 +9,7 @@ afterEach(() => vi.restoreAllMocks());
 /** Clears the screen, sets the title, hides what follows, and reverses the direction of text. */
 const hostile = '\u001b[2J\u001b]0;mine\u0007\u001b[8mroot\u009b31m\u202e';
 
-it('prints no control sequence, wherever a text comes from', () => {
+it('strips control sequences from all output', () => {
   const written: string[] = [];
   for (const stream of [process.stdout, process.stderr])
     vi.spyOn(stream, 'write').mockImplementation((text) => written.push(String(text)) > 0);
@@ -23,51 +23,51 @@ it('prints no control sequence, wherever a text comes from', () => {
   expect(written.join('')).not.toMatch(/[^\P{Cc}\n]|\p{Cf}/u);
 });
 
-it('escapes them in JSON, which keeps what they are', () => {
+it('escapes control sequences in JSON without losing them', () => {
   const line = jsonLine({ type: 'note', line: hostile });
   expect(line).toMatch(/^[\x20-\x7e]+\n$/);
   expect(JSON.parse(line)).toEqual({ type: 'note', line: hostile });
 });
 
-/** Runs `work` with a terminal at which a person types. */
-async function atTerminal(work: (input: PassThrough, asked: string[]) => Promise<void>): Promise<void> {
-  const own = Object.getOwnPropertyDescriptor(process, 'stdin') ?? {};
+/** Runs `work` with a fake interactive terminal. */
+async function withTerminal(work: (input: PassThrough, prompts: string[]) => Promise<void>): Promise<void> {
+  const original = Object.getOwnPropertyDescriptor(process, 'stdin') ?? {};
   const input = Object.assign(new PassThrough(), { setRawMode: () => undefined });
-  const asked: string[] = [];
+  const prompts: string[] = [];
   Object.defineProperty(process, 'stdin', { configurable: true, value: input });
-  vi.spyOn(process.stderr, 'write').mockImplementation((text) => asked.push(String(text)) > 0);
+  vi.spyOn(process.stderr, 'write').mockImplementation((text) => prompts.push(String(text)) > 0);
   try {
-    await work(input, asked);
+    await work(input, prompts);
   } finally {
-    Object.defineProperty(process, 'stdin', own);
+    Object.defineProperty(process, 'stdin', original);
   }
 }
 
-it('takes lines that are pasted at once, up to an empty one', () =>
-  atTerminal(async (input) => {
+it('reads pasted lines up to an empty one', () =>
+  withTerminal(async (input) => {
     const typed = openConsole('en', false, () => undefined).lines('> ', new AbortController().signal);
     input.write('10.0.0.11 m1\n10.0.0.12 m2\n\n');
     expect(await typed).toEqual(['10.0.0.11 m1', '10.0.0.12 m2']);
-    // a reader that is left over would show each later answer twice
+    // a leftover listener would echo each later answer twice
     expect(input.listenerCount('data')).toBe(0);
   }));
 
-it('asks one question at a time, so that no answer is taken by another', () =>
-  atTerminal(async (input, asked) => {
+it('shows one prompt at a time, so that each gets its own answer', () =>
+  withTerminal(async (input, prompts) => {
     const { signal } = new AbortController();
     const console = openConsole('en', false, () => undefined);
     const [password, trusted] = [console.secret('password of m1', signal), console.confirm('m2 is new', signal)];
-    await vi.waitFor(() => expect(asked.join('')).toContain('password of m1'));
-    expect(asked.join('')).not.toContain('m2 is new');
+    await vi.waitFor(() => expect(prompts.join('')).toContain('password of m1'));
+    expect(prompts.join('')).not.toContain('m2 is new');
     input.write('three masts\n');
     expect(await password).toBe('three masts');
-    await vi.waitFor(() => expect(asked.join('')).toContain('m2 is new'));
+    await vi.waitFor(() => expect(prompts.join('')).toContain('m2 is new'));
     input.write('y\n');
     expect(await trusted).toBe(true);
   }));
 
-it('counts the end of the input as Ctrl-C', () =>
-  atTerminal(async (input) => {
+it('treats end of input as Ctrl-C', () =>
+  withTerminal(async (input) => {
     const cancel = new AbortController();
     const answer = openConsole('en', false, () => cancel.abort()).confirm('begin?', cancel.signal);
     input.end();

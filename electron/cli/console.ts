@@ -20,32 +20,32 @@ export interface Console {
   readonly note: (line: string) => void;
   readonly problems: (problems: readonly Problem[]) => void;
   readonly warnings: (findings: readonly Finding[]) => void;
-  /** Asks a question; everything except yes counts as no. */
+  /** Asks a yes/no question; anything but yes counts as no. */
   readonly confirm: (question: string, signal: AbortSignal) => Promise<boolean>;
-  /** Asks for a line that is not shown while it is typed. */
+  /** Prompts for a line without echo. */
   readonly secret: (question: string, signal: AbortSignal) => Promise<string>;
-  /** Asks for a line that is shown. */
+  /** Prompts for a line. */
   readonly line: (question: string, signal: AbortSignal) => Promise<string>;
-  /** Asks for lines up to an empty one. They may be pasted at once. */
+  /** Prompts for lines up to an empty one. They may be pasted at once. */
   readonly lines: (prompt: string, signal: AbortSignal) => Promise<readonly string[]>;
 }
 
 export function openConsole(language: Language, json: boolean, interrupt: () => void): Console {
   const { stdin, stdout, stderr } = process;
-  const word = { warning: { en: 'warning', zh: '警告' }, problem: { en: 'problem', zh: '问题' } };
-  const say = (kind: keyof typeof word, problem: Problem) =>
-    stderr.write(`${word[kind][language]}: ${printable(problemLines(problem, language).join('\n'))}\n`);
-  let last: Promise<unknown> = Promise.resolve();
-  /** One question at a time: two readers of one terminal take each other's answers, and one of them shows what is typed. */
-  const inTurn = <T>(ask: () => Promise<T>): Promise<T> => {
-    const answer = last.then(ask);
-    last = answer.catch(() => undefined);
+  const labels = { warning: { en: 'warning', zh: '警告' }, problem: { en: 'problem', zh: '问题' } };
+  const printProblem = (kind: keyof typeof labels, problem: Problem) =>
+    stderr.write(`${labels[kind][language]}: ${printable(problemLines(problem, language).join('\n'))}\n`);
+  let queue: Promise<unknown> = Promise.resolve();
+  /** Shows one prompt at a time: two readers of one terminal would steal each other's input, and one would echo a secret. */
+  const enqueue = <T>(ask: () => Promise<T>): Promise<T> => {
+    const answer = queue.then(ask);
+    queue = answer.catch(() => undefined);
     return answer;
   };
   const line = async (question: string, signal: AbortSignal) => {
     const readline = createInterface({ input: stdin, output: stderr });
     let isAnswered = false;
-    // readline takes Ctrl-C from the terminal; Ctrl-D closes it
+    // readline intercepts Ctrl-C; Ctrl-D closes it
     readline.once('SIGINT', interrupt).once('close', () => isAnswered || interrupt());
     try {
       return await readline.question(printable(question), { signal });
@@ -60,10 +60,10 @@ export function openConsole(language: Language, json: boolean, interrupt: () => 
     const typed: string[] = [];
     let isComplete = false;
     readline.prompt();
-    for await (const one of readline) {
-      isComplete = one.trim() === '';
+    for await (const entry of readline) {
+      isComplete = entry.trim() === '';
       if (isComplete) break;
-      typed.push(one);
+      typed.push(entry);
       readline.prompt();
     }
     // leaving the loop does not close it, and it would echo every later answer too
@@ -80,16 +80,17 @@ export function openConsole(language: Language, json: boolean, interrupt: () => 
     note: (line) => void stderr.write(`${printable(line)}\n`),
     problems: (problems) => {
       if (json && problems.length > 0) stdout.write(jsonLine({ type: 'problems', problems }));
-      for (const problem of problems) say('problem', problem);
+      for (const problem of problems) printProblem('problem', problem);
     },
     warnings: (findings) => {
       if (json && findings.length > 0) stdout.write(jsonLine({ type: 'warnings', findings }));
-      for (const { problem } of findings) say('warning', problem);
+      for (const { problem } of findings) printProblem('warning', problem);
     },
-    confirm: async (question, signal) => /^(y|yes|是|好)$/i.test((await inTurn(() => line(`${question} [y/N] `, signal))).trim()),
+    confirm: async (question, signal) =>
+      /^(y|yes|是|好)$/i.test((await enqueue(() => line(`${question} [y/N] `, signal))).trim()),
     secret: (question, signal) =>
-      inTurn(() => askSecret(printable(question), { input: stdin, output: stderr, interrupt }, signal)),
-    line: (question, signal) => inTurn(() => line(question, signal)),
-    lines: (prompt, signal) => inTurn(() => lines(prompt, signal)),
+      enqueue(() => askSecret(printable(question), { input: stdin, output: stderr, interrupt }, signal)),
+    line: (question, signal) => enqueue(() => line(question, signal)),
+    lines: (prompt, signal) => enqueue(() => lines(prompt, signal)),
   };
 }

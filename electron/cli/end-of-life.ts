@@ -3,15 +3,15 @@ import type { Problem } from '../../shared/problems/problem.ts';
 import type { Console } from './console.ts';
 import { problemLines } from './explain.ts';
 
-const warning = { en: 'warning', zh: '警告' };
+const warningLabel = { en: 'warning', zh: '警告' };
 
-/** Warns only on stderr, so the lines of `--json` stay what they are. */
+/** Warns on stderr only, so that the `--json` output is unaffected. */
 export function warn(console: Console, problem: Problem): void {
-  console.note(`${warning[console.language]}: ${problemLines(problem, console.language).join('\n')}`);
+  console.note(`${warningLabel[console.language]}: ${problemLines(problem, console.language).join('\n')}`);
 }
 
-/** Warns of a Kubernetes version that is out of support. */
+/** Warns if a Kubernetes version is out of upstream support. */
 export function warnOfEndOfLife(console: Console, version: string): void {
-  const ended = endOfLife(version, new Date());
-  if (ended) warn(console, ended);
+  const problem = endOfLife(version, new Date());
+  if (problem) warn(console, problem);
 }

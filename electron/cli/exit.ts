@@ -1,7 +1,7 @@
 /** Exit codes, for scripts. */
 export const exit = {
   success: 0,
-  /** Something was started and did not succeed. */
+  /** The command started and failed. */
   failed: 1,
   /** Refused before anything was changed on any host. */
   refused: 2,

@@ -4,57 +4,59 @@ import type { Language } from '../../shared/model/language.ts';
 import { problemSamples } from '../../shared/problems/samples.ts';
 import { problemLines } from './explain.ts';
 
-const samplesOf = (code: ProblemCode): Problem[] => problemSamples[code].map((params) => ({ code, params }));
+const listSamples = (code: ProblemCode): Problem[] => problemSamples[code].map((params) => ({ code, params }));
 const everyCode = problemCodes.map((code) => [code] as const);
 /** Text that appears if a template gets wrong parameters. */
-const slips = /undefined|null|NaN|\[object|function|=>/;
+const templateErrors = /undefined|null|NaN|\[object|function|=>/;
 const chinese = /\p{Script=Han}/u;
 
-const textsOf = (p: Problem, language: Language): string[] => {
+const collectTexts = (p: Problem, language: Language): string[] => {
   const { what, found, expected, remedies } = explain(p, language);
   return [what, found, expected, ...remedies];
 };
 
 describe('every kind of problem', () => {
   test.each(everyCode)('%s says in both languages what happened, what was found and expected, and what to do', (code) => {
-    const samples = samplesOf(code);
+    const samples = listSamples(code);
     expect(samples.length).toBeGreaterThan(0);
     for (const sample of samples)
       for (const language of ['en', 'zh'] as const) {
-        const texts = textsOf(sample, language);
+        const texts = collectTexts(sample, language);
         expect(texts.length, 'at least one remedy').toBeGreaterThan(3);
         for (const text of texts) {
           expect(text.trim()).toBe(text);
           expect(text).not.toBe('');
-          expect(text).not.toMatch(slips);
+          expect(text).not.toMatch(templateErrors);
           expect(text).not.toContain('\n');
         }
       }
   });
 
   test.each(everyCode)('%s has Chinese text only in Chinese', (code) => {
-    for (const sample of samplesOf(code)) {
+    for (const sample of listSamples(code)) {
       expect(explain(sample, 'zh').what).toMatch(chinese);
       expect(explain(sample, 'zh').remedies.join()).toMatch(chinese);
-      expect(textsOf(sample, 'en').join()).not.toMatch(chinese);
+      expect(collectTexts(sample, 'en').join()).not.toMatch(chinese);
     }
   });
 
   test.each(everyCode)('%s mentions the same numbers, addresses and paths in both languages', (code) => {
     // the values that a person would search for: parameters that are neither translated nor from a fixed list
-    const telling = /^(\/|\d+\.\d+\.\d+\.\d+|sha256:|SHA256:)/;
-    for (const sample of samplesOf(code))
+    const searchable = /^(\/|\d+\.\d+\.\d+\.\d+|sha256:|SHA256:)/;
+    for (const sample of listSamples(code))
       for (const value of Object.values(sample.params).flat().map(String)) {
-        if (!telling.test(value)) continue;
-        expect(textsOf(sample, 'zh').join('\n').includes(value), value).toBe(textsOf(sample, 'en').join('\n').includes(value));
+        if (!searchable.test(value)) continue;
+        expect(collectTexts(sample, 'zh').join('\n').includes(value), value).toBe(
+          collectTexts(sample, 'en').join('\n').includes(value),
+        );
       }
   });
 });
 
-describe('the lines of a problem', () => {
+describe('a formatted problem', () => {
   const full = problem('check.cpus', { found: 1, expected: 2 }, { host: 'm1', evidence: ['processor: 0'] });
 
-  test("begin with the host, have the code at the end of the first line, and end with the host's own output", () => {
+  test("starts with the host and the code, and ends with the host's output", () => {
     expect(problemLines(full, 'en')).toEqual([
       'm1: Too few processors for a master  [check.cpus]',
       '    found: 1',
@@ -65,7 +67,7 @@ describe('the lines of a problem', () => {
     expect(problemLines(full, 'zh')[0]).toBe('m1: master 的处理器不足  [check.cpus]');
   });
 
-  test("show the known cause first, and only the end of the host's output", () => {
+  test("shows the known cause first, and only the tail of the host's output", () => {
     const evidence = [
       'modprobe: FATAL: Module vxlan not found in directory /lib/modules/6.1.0-9',
       ...Array<string>(30).fill('noise'),
@@ -83,7 +85,7 @@ describe('the lines of a problem', () => {
     expect(lines.filter((line) => line.endsWith('noise'))).toHaveLength(20);
   });
 
-  test('name no host if there is none', () => {
+  test('names no host if there is none', () => {
     expect(problemLines({ ...full, host: undefined }, 'en')[0]).toBe('Too few processors for a master  [check.cpus]');
   });
 });

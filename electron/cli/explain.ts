@@ -3,7 +3,7 @@ import { explain, isNotice, type Problem } from '../../shared/problems/problem.t
 import type { Language } from '../../shared/model/language.ts';
 import { sentencesFor } from '../../shared/model/sentence.ts';
 
-const words = {
+const messages = {
   en: {
     cause: 'cause',
     says: 'says',
@@ -26,41 +26,39 @@ const words = {
   },
 } as const;
 
-/** How many of the last lines of a host's output are shown. The window and the journal have all of them. */
-const SHOWN = 20;
+/** How many of the last lines of a host's output are shown. The UI and the journal have all of them. */
+const maxEvidenceLines = 20;
 
-/**
- * A problem as lines of text: host, what happened, the known cause, what was found and expected, what to do, and the end of the
- * host's output.
- */
+/** Formats a problem: host, summary, known cause, found and expected values, remedies, and the tail of the host's output. */
 export function problemLines(problem: Problem, language: Language): string[] {
   const text = explain(problem, language);
-  const w = words[language];
+  const msg = messages[language];
   const { path, line } = problem.params;
-  const where = problem.code.startsWith('spec.') && path !== undefined && typeof line === 'number' ? w.line(line) : '';
+  const where = problem.code.startsWith('spec.') && path !== undefined && typeof line === 'number' ? msg.line(line) : '';
   return [
     `${problem.host === undefined ? '' : `${problem.host}: `}${where}${text.what}  [${problem.code}]`,
-    ...causeLines(problem, language),
-    ...(isNotice(problem) ? [text.found, text.expected] : [`${w.found}: ${text.found}`, `${w.expected}: ${text.expected}`]).map(
-      (said) => `    ${said}`,
-    ),
-    ...text.remedies.map((remedy) => `    ${w.todo}: ${remedy}`),
+    ...formatCause(problem, language),
+    ...(isNotice(problem)
+      ? [text.found, text.expected]
+      : [`${msg.found}: ${text.found}`, `${msg.expected}: ${text.expected}`]
+    ).map((detail) => `    ${detail}`),
+    ...text.remedies.map((remedy) => `    ${msg.todo}: ${remedy}`),
     ...(problem.code === 'drift.file-edited'
       ? (problem.evidence ?? []).map((line) => `        ${line}`)
-      : (problem.evidence ?? []).slice(-SHOWN).map((line) => `    ${w.evidence}: ${line}`)),
+      : (problem.evidence ?? []).slice(-maxEvidenceLines).map((line) => `    ${msg.evidence}: ${line}`)),
   ];
 }
 
-function causeLines(problem: Problem, language: Language): string[] {
+function formatCause(problem: Problem, language: Language): string[] {
   const [first] = causesOf(problem);
   if (first === undefined) return [];
-  const { cause, line, named } = first;
-  const { what, todo } = cause.words[language](...named);
-  const w = words[language];
+  const { cause, line, named: captures } = first;
+  const { what, todo } = cause.words[language](...captures);
+  const msg = messages[language];
   return [
-    `    ${w.cause}: ${what}`,
-    `    ${cause.of} ${w.says}: ${line}`,
-    ...sentencesFor('cli', todo).map((one) => `    ${w.todo}: ${one}`),
-    ...(cause.commands?.(...named) ?? []).map((command) => `    ${w.run}: ${command}`),
+    `    ${msg.cause}: ${what}`,
+    `    ${cause.of} ${msg.says}: ${line}`,
+    ...sentencesFor('cli', todo).map((one) => `    ${msg.todo}: ${one}`),
+    ...(cause.commands?.(...captures) ?? []).map((command) => `    ${msg.run}: ${command}`),
   ];
 }

@@ -1,9 +1,9 @@
 import { argumentsOf } from './arguments.ts';
 import { readCommandLine } from './command-line/program.ts';
 
-/** The arguments that a command gets from these words. */
+/** Parses a command line into the arguments that its command receives. */
 export function given(...argv: string[]) {
-  const asked = readCommandLine(argv, 'en');
-  if ('prints' in asked) throw new Error(asked.prints);
-  return argumentsOf(asked.given.operands[0], asked.given.values);
+  const parsed = readCommandLine(argv, 'en');
+  if ('prints' in parsed) throw new Error(parsed.prints);
+  return argumentsOf(parsed.given.operands[0], parsed.given.values);
 }

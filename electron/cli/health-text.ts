@@ -4,48 +4,48 @@ import { healthWords } from '../../shared/health/problems/words.ts';
 import { padTo } from './columns.ts';
 import { problemLines } from './explain.ts';
 
-const words = {
+const messages = {
   en: { health: 'health', findings: 'findings', more: (count: number) => `${count} more; --json has all of them`, none: 'none' },
   zh: { health: '健康状况', findings: '发现的问题', more: (count: number) => `另有 ${count} 项；--json 包含全部`, none: '无' },
 };
 
-const mostFindings = 50;
-const mostHosts = 10;
+const maxFindings = 50;
+const maxHosts = 10;
 
-/** The three answers, each with the hosts for which it is not yes. */
+/** Formats the three health answers (works, redundancy, reboot), each with the hosts for which it is not yes. */
 export function answerLines({ works, masters, reboots }: HealthReport, language: Language): string[] {
-  const w = healthWords[language];
+  const msg = healthWords[language];
   const line = (question: string, answers: readonly (readonly [host: string, answer: Answer])[]): string => {
     const overall = allOf(answers.map(([, answer]) => answer));
     const hosts =
       overall === 'yes' ? [] : answers.filter(([host, answer]) => answer === overall && host !== '').map(([host]) => host);
-    const named = [...hosts.slice(0, mostHosts), ...(hosts.length > mostHosts ? ['…'] : [])].join(', ');
-    return `  ${padTo(question, 43)} ${overall === 'yes' ? w.answers.yes : w.answers[overall].toUpperCase()}${named && `: ${named}`}`;
+    const hostList = [...hosts.slice(0, maxHosts), ...(hosts.length > maxHosts ? ['…'] : [])].join(', ');
+    return `  ${padTo(question, 43)} ${overall === 'yes' ? msg.answers.yes : msg.answers[overall].toUpperCase()}${hostList && `: ${hostList}`}`;
   };
   return [
-    words[language].health,
-    line(w.works, [['', works]]),
+    messages[language].health,
+    line(msg.works, [['', works]]),
     line(
-      w.redundancy,
+      msg.redundancy,
       masters.map(({ host, survives }) => [host, survives]),
     ),
     line(
-      w.reboot,
+      msg.reboot,
       reboots.map(({ host, comesBack }) => [host, comesBack]),
     ),
   ];
 }
 
 export function findingLines({ findings }: HealthReport, language: Language): string[] {
-  const w = words[language];
+  const msg = messages[language];
   return [
-    w.findings,
-    ...findings.slice(0, mostFindings).flatMap(({ severity, problem }) => {
+    msg.findings,
+    ...findings.slice(0, maxFindings).flatMap(({ severity, problem }) => {
       const [title = '', ...rest] = problemLines(problem, language);
-      const word = healthWords[language].severities[severity];
-      return [`  ${severity === 'advice' ? word : word.toUpperCase()}  ${title}`, ...rest.map((one) => `  ${one}`)];
+      const label = healthWords[language].severities[severity];
+      return [`  ${severity === 'advice' ? label : label.toUpperCase()}  ${title}`, ...rest.map((one) => `  ${one}`)];
     }),
-    ...(findings.length > mostFindings ? [`  ${w.more(findings.length - mostFindings)}`] : []),
-    ...(findings.length === 0 ? [`  ${w.none}`] : []),
+    ...(findings.length > maxFindings ? [`  ${msg.more(findings.length - maxFindings)}`] : []),
+    ...(findings.length === 0 ? [`  ${msg.none}`] : []),
   ];
 }

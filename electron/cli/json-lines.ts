@@ -12,11 +12,11 @@ import { statusLine } from './status-json.ts';
 
 const count = z.int().min(0);
 const bytes = count.describe('in bytes');
-const moment = z.string().describe('ISO 8601');
+const timestamp = z.string().describe('ISO 8601');
 const path = z.string();
 const signers = z.array(publicKey).describe('the public keys that signed it');
 
-/** Every kind of line that commands print with `--json`, by its `type`. A run's events are beside them (shared/operations/run/event-schema.ts). */
+/** The schema of each line that `--json` prints, by its `type`. Run events are in shared/operations/run/event-schema.ts. */
 export const jsonLines = {
   problems: z.strictObject({ type: z.literal('problems'), problems: z.array(problem) }),
   warnings: z.strictObject({ type: z.literal('warnings'), findings: z.array(finding) }),
@@ -99,7 +99,7 @@ export const jsonLines = {
     path,
     user: z.string(),
     groups: z.array(z.string()),
-    notAfter: moment,
+    notAfter: timestamp,
   }),
   'join-command': z.strictObject({
     type: z.literal('join-command'),
@@ -111,7 +111,7 @@ export const jsonLines = {
     tokens: z.array(
       z.strictObject({
         id: z.string(),
-        expires: moment.optional().describe('ISO 8601; absent where it never expires'),
+        expires: timestamp.optional().describe('ISO 8601; absent where it never expires'),
         description: z.string(),
       }),
     ),
@@ -186,19 +186,19 @@ export const jsonLines = {
 } as const;
 export type JsonLineType = keyof typeof jsonLines;
 
-type Unchanged<T> = T extends readonly (infer One)[]
-  ? readonly Unchanged<One>[]
+type DeepReadonly<T> = T extends readonly (infer Item)[]
+  ? readonly DeepReadonly<Item>[]
   : T extends object
-    ? { readonly [K in keyof T]: Unchanged<T[K]> }
+    ? { readonly [K in keyof T]: DeepReadonly<T[K]> }
     : T;
 /** What a command may print with `--json`. */
-export type JsonLine = { [T in JsonLineType]: Unchanged<z.output<(typeof jsonLines)[T]>> }[JsonLineType];
+export type JsonLine = { [T in JsonLineType]: DeepReadonly<z.output<(typeof jsonLines)[T]>> }[JsonLineType];
 
-/** One object on a line of its own. */
+/** Serialises one object as a line of JSON. */
 export const jsonLine = (line: JsonLine): string => `${asciiControls(JSON.stringify(line))}\n`;
 
-/** JSON with its control and invisible characters escaped, so that it is the same on a terminal and shows nothing there. */
+/** Escapes control and invisible characters in JSON, so that it keeps its value and cannot affect a terminal. */
 export const asciiControls = (json: string): string =>
-  json.replace(/[\p{Cc}\p{Cf}]/gu, (found) =>
-    Array.from({ length: found.length }, (_, at) => `\\u${found.charCodeAt(at).toString(16).padStart(4, '0')}`).join(''),
+  json.replace(/[\p{Cc}\p{Cf}]/gu, (match) =>
+    Array.from({ length: match.length }, (_, index) => `\\u${match.charCodeAt(index).toString(16).padStart(4, '0')}`).join(''),
   );

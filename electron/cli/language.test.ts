@@ -10,6 +10,6 @@ test.each([
   ['en', { LC_ALL: 'zh_CN.UTF-8' }, 'en'],
   ['zh-CN', { LANG: 'C' }, 'zh'],
   ['ZH', {}, 'zh'],
-])('--lang %s with the environment %j gives %s', (asked, environment, expected) => {
-  expect(languageOf(asked, environment)).toBe(expected);
+])('--lang %s with the environment %j gives %s', (option, environment, expected) => {
+  expect(languageOf(option, environment)).toBe(expected);
 });

@@ -63,7 +63,7 @@ describe('barque', () => {
     expect((await barque('--help', '--lang=zh')).out).toContain('退出码');
   });
 
-  test('certs list --notify tells the webhook of certificates that run out, and only then', async () => {
+  test('certs list --notify calls the webhook only if certificates are about to expire', async () => {
     const practice = await practise(1, 0);
     onTestFinished(() => practice.close());
     await practice.deploy();
@@ -71,15 +71,15 @@ describe('barque', () => {
     await vault.set('ssh.password', practice.hosts.credentials.password);
     const list = (...more: string[]) => barque('certs', 'list', '-w', workspace, ...more);
     expect((await list('--notify')).err).toContain(webhookSecret);
-    const { got, url } = await service(200);
+    const { got: received, url } = await service(200);
     await vault.set(webhookSecret, url);
-    expect([(await list('--notify')).exit, (await list('--within', '400')).exit, got]).toEqual([0, 1, []]);
+    expect([(await list('--notify')).exit, (await list('--within', '400')).exit, received]).toEqual([0, 1, []]);
     await list('--notify', '--within', '400');
-    expect(got).toEqual([expect.stringMatching(/apiserver\.crt.*"text":"Barque · practice: .* within 400 days/)]);
-    expect(got[0]).not.toContain('/ca.crt');
+    expect(received).toEqual([expect.stringMatching(/apiserver\.crt.*"text":"Barque · practice: .* within 400 days/)]);
+    expect(received[0]).not.toContain('/ca.crt');
   });
 
-  test('scan looks at the nodes of the cluster, as the window does, even if the spec has lost a row', async () => {
+  test('scan covers all nodes of the cluster, like the UI, even one that is missing from the spec', async () => {
     const practice = await practise(1, 1);
     onTestFinished(() => practice.close());
     await practice.deploy();
@@ -91,7 +91,7 @@ describe('barque', () => {
     expect([exit, new Set(listeners.map(({ host }) => host))]).toEqual([0, new Set(spec.nodes.map(({ name }) => name))]);
   });
 
-  test('certs list warns of an unfinished renewal, as the window does', async () => {
+  test('certs list warns about an unfinished renewal, like the UI', async () => {
     const practice = await practise(1, 0);
     onTestFinished(() => practice.close());
     await practice.deploy();
@@ -102,7 +102,7 @@ describe('barque', () => {
     expect([exit, err]).toEqual([0, expect.stringContaining('[certificates.renewal-unfinished]')]);
   });
 
-  test('support works before the first deployment, as it does in the window', async () => {
+  test('support works before the first deployment, like the UI', async () => {
     const workspace = await createWorkspace(join(dir, 'new.barque'), 'new', { draft: emptyDraft('new') });
     expect((await barque('support', '-w', workspace.dir)).exit).toBe(0);
     expect(await readdir(workspace.exports)).toEqual(['new-support.zip']);
@@ -147,15 +147,15 @@ describe('barque', () => {
     [['certs', 'renew', '--only', 'etcd,everything', '-w', 'x'], 'everything'],
     [['export'], '-f SPEC or -w DIR is missing'],
     [['bundle', 'sign', 'x'], '--key FILE is missing'],
-  ])('%j exits with 64 and prints only the reason, the usage line and a hint at the help, to stderr', async (argv, why) => {
+  ])('%j exits with 64 and prints only the reason, the usage line and a help hint to stderr', async (argv, expectedReason) => {
     const { exit, out, err } = await barque(...argv);
     expect({ exit, out }).toEqual({ exit: 64, out: '' });
     const [reason, usage, more, end] = err.split('\n');
-    expect(reason).toContain(why);
+    expect(reason).toContain(expectedReason);
     expect([usage, more, end]).toEqual([expect.stringMatching(/^Usage: barque /), expect.stringContaining('--help'), '']);
   });
 
-  test('wrong calls are explained in Chinese too', async () => {
+  test('prints usage errors in Chinese too', async () => {
     expect((await barque('apply', '--bundel', 'x', '--lang', 'zh')).err).toMatch(/^未知选项 --bundel。是否要用 --bundle？\n用法/);
     expect((await barque('status', '--lang=zh')).err).toContain('缺少 -f 配置 或 -w 目录');
   });
@@ -206,7 +206,7 @@ describe('barque spec', () => {
 });
 
 describe('--json', () => {
-  test('plan prints each step with what it needs, its resources and their comparison with the host', async () => {
+  test('plan prints each step with its dependencies, resources and diffs', async () => {
     const practice = await practise(1, 0);
     onTestFinished(() => practice.close());
     const { hosts, workspace } = practice;
@@ -242,7 +242,7 @@ describe('--json', () => {
   });
 });
 
-describe('a workspace that is not there', () => {
+describe('a missing workspace', () => {
   test.each(['status', 'resume', 'verify'])('%s refuses to start and creates none', async (command) => {
     const { exit, err } = await barque(command, '-w', join(dir, 'none'));
     expect(exit).toBe(2);
@@ -252,13 +252,23 @@ describe('a workspace that is not there', () => {
 });
 
 describe('barque practice', () => {
-  test('deploys on simulated hosts, says so, and shows the status', { timeout: 120_000 }, async () => {
-    const kept = join(dir, 'kept');
-    const { exit, out, err } = await barque('practice', '--masters', '1', '--workers', '1', '--speed', '1000', '-w', kept);
+  test('deploys on simulated hosts, prints a notice, and shows the status', { timeout: 120_000 }, async () => {
+    const workspaceDir = join(dir, 'kept');
+    const { exit, out, err } = await barque(
+      'practice',
+      '--masters',
+      '1',
+      '--workers',
+      '1',
+      '--speed',
+      '1000',
+      '-w',
+      workspaceDir,
+    );
     expect(exit).toBe(0);
     expect(err).toContain('the hosts are simulated');
     expect(out).toMatch(/worker-1 +Ready/);
-    expect(await readdir(kept)).toContain('cluster.json');
+    expect(await readdir(workspaceDir)).toContain('cluster.json');
   });
 
   test.each(['--masters=0', '--workers=1e1', '--speed=fast'])('refuses %s', async (option) => {

@@ -16,20 +16,22 @@ export async function main(argv: readonly string[], environment: NodeJS.ProcessE
   };
   process.once('SIGINT', interrupt).once('SIGTERM', interrupt);
   const console = openConsole(language, argv.includes('--json'), interrupt);
-  let words: readonly string[] = argv;
+  let commandWords: readonly string[] = argv;
   try {
-    const asked = readCommandLine(argv, language);
-    if ('prints' in asked) {
-      console.print(asked.prints);
+    const parsed = readCommandLine(argv, language);
+    if ('prints' in parsed) {
+      console.print(parsed.prints);
       return exit.success;
     }
-    words = asked.definition.words.split(' ');
-    const ignored = [...asked.given.ignored, ...(/^(en|zh)/i.test(lang ?? language) ? [] : [`lang ${lang ?? ''}`])];
-    for (const name of ignored) console.note(programWords[language].ignored(`--${name}`, asked.definition.words));
-    return await asked.definition.run(asked.given, console, cancel.signal);
+    commandWords = parsed.definition.words.split(' ');
+    const ignored = [...parsed.given.ignored, ...(/^(en|zh)/i.test(lang ?? language) ? [] : [`lang ${lang ?? ''}`])];
+    for (const name of ignored) console.note(programWords[language].ignored(`--${name}`, parsed.definition.words));
+    return await parsed.definition.run(parsed.given, console, cancel.signal);
   } catch (error) {
     if (error instanceof UsageError) {
-      process.stderr.write(`${error.said[language]}\n${error instanceof WrongCall ? error.usage : usageOf(words, language)}`);
+      process.stderr.write(
+        `${error.said[language]}\n${error instanceof WrongCall ? error.usage : usageOf(commandWords, language)}`,
+      );
       return exit.usage;
     }
     if (error instanceof ProblemError) {

@@ -12,16 +12,16 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-/** A terminal with a person who gives these answers in turn. */
-function person(...answers: string[]) {
-  const seen: string[] = [];
+/** A fake console that gives these answers in order. */
+function scriptedConsole(...answers: string[]) {
+  const output: string[] = [];
   const fail = () => Promise.reject(new Error('not expected'));
   const console: Console = {
     language: 'en',
     interactive: true,
     print: () => undefined,
-    note: (line) => void seen.push(line),
-    problems: (problems) => void seen.push(...problems.map(({ code }) => code)),
+    note: (line) => void output.push(line),
+    problems: (problems) => void output.push(...problems.map(({ code }) => code)),
     warnings: () => undefined,
     confirm: fail,
     secret: fail,
@@ -31,7 +31,7 @@ function person(...answers: string[]) {
     },
     lines: () => Promise.resolve(answers.splice(0, answers.indexOf('') + 1)),
   };
-  return { console, seen, left: answers };
+  return { console, output, unusedAnswers: answers };
 }
 const { signal } = new AbortController();
 
@@ -40,18 +40,18 @@ it.each([
   ['1.30.14', undefined],
 ])('a spec for %s has scheduled backups, and automatic renewal is %s', async (version, autoRenew) => {
   const file = join(dir, 'prod.yaml');
-  const { console } = person('10.0.0.11 m1', '', '', version, '', '', '10.0.0.5', file);
+  const { console } = scriptedConsole('10.0.0.11 m1', '', '', version, '', '', '10.0.0.5', file);
   await askForSpec(console, {}, signal);
   const { backup, certificates } = specIn(await readFile(file, 'utf8'));
   expect([backup, certificates.autoRenew]).toEqual([{ interval: '6h', retention: 14 }, autoRenew]);
 });
 
-it('makes a spec from typed hosts and the usual answers', async () => {
+it('creates a spec from typed hosts and the default answers', async () => {
   const file = join(dir, 'prod.yaml');
   const hosts = ['10.0.0.11 m1', '10.0.0.12 m2', '10.0.0.13 m3', '10.0.0.21 w1', ''];
-  const { console, left } = person(...hosts, '', 'ops', '', '10.0.0.5', file);
+  const { console, unusedAnswers } = scriptedConsole(...hosts, '', 'ops', '', '10.0.0.5', file);
   expect(await askForSpec(console, { kubernetes: '1.34.4' }, signal)).toBe(file);
-  expect(left).toEqual([]);
+  expect(unusedAnswers).toEqual([]);
   const spec = specIn(await readFile(file, 'utf8'));
   expect(spec.nodes.map(({ name, roles }) => [name, ...roles])).toEqual([
     ['m1', 'master'],
@@ -67,65 +67,76 @@ it('makes a spec from typed hosts and the usual answers', async () => {
   });
 });
 
-it('names bare addresses after the roles that they get', async () => {
+it('names hosts after their assigned roles if only addresses are typed', async () => {
   const file = join(dir, 'prod.yaml');
-  const { console, seen } = person('10.0.0.11', '10.0.0.12', '10.0.0.13', '10.0.0.21', '', '', 'ops', '', '10.0.0.5', file);
+  const { console, output } = scriptedConsole(
+    '10.0.0.11',
+    '10.0.0.12',
+    '10.0.0.13',
+    '10.0.0.21',
+    '',
+    '',
+    'ops',
+    '',
+    '10.0.0.5',
+    file,
+  );
   await askForSpec(console, { kubernetes: '1.34.4' }, signal);
   const names = specIn(await readFile(file, 'utf8')).nodes.map(({ name }) => name);
   expect(names).toEqual(['master01', 'master02', 'master03', 'worker01']);
-  expect(seen.join()).not.toContain('worker02');
+  expect(output.join()).not.toContain('worker02');
 });
 
-it('asks again for a wrong answer, and for another file if one exists', async () => {
-  const [taken, file] = [join(dir, 'taken.yaml'), join(dir, 'site.yaml')];
-  await writeFile(taken, 'mine');
+it('prompts again after an invalid answer or an existing file name', async () => {
+  const [existing, file] = [join(dir, 'taken.yaml'), join(dir, 'site.yaml')];
+  await writeFile(existing, 'mine');
   const hosts = ['10.0.0.300 m1 master', '', '10.0.0.11 m1 master', ''];
   const answers = ['Not a name', 'site', '9', '1.34.4', 'root', 'telnet', 'agent', '10.0.0.11', '10.0.0.5'];
-  const { console, seen, left } = person(...hosts, ...answers, taken, file);
+  const { console, output, unusedAnswers } = scriptedConsole(...hosts, ...answers, existing, file);
   expect(await askForSpec(console, {}, signal)).toBe(file);
-  expect(left).toEqual([]);
-  expect(seen.filter((line) => /^[a-z]+\.[a-z-]+$/.test(line))).toEqual([
+  expect(unusedAnswers).toEqual([]);
+  expect(output.filter((line) => /^[a-z]+\.[a-z-]+$/.test(line))).toEqual([
     'import.value',
     'spec.value',
     'spec.value',
     'spec.endpoint-is-node',
   ]);
-  expect(await readFile(taken, 'utf8')).toBe('mine');
+  expect(await readFile(existing, 'utf8')).toBe('mine');
 });
 
-it('writes the CNI of a list into the spec, and shows what it took, assumed and left out', async () => {
+it('imports the CNI from an inventory, and shows what was used, assumed and skipped', async () => {
   const [list, file] = [join(dir, 'hosts.ini'), join(dir, 'prod.yaml')];
   const variables = 'kube_version=v1.34.4\nkube_network_plugin=calico\nvip=192.0.2.5\nansible_password=hunter2\ncolour=red';
   await writeFile(list, `[masters]\n192.0.2.11\n[all:vars]\n${variables}\n`);
-  const { console, seen } = person('', '', '', '', '', file);
+  const { console, output } = scriptedConsole('', '', '', '', '', file);
   await askForSpec(console, { list }, signal);
   expect(specIn(await readFile(file, 'utf8'))).toMatchObject({
     network: { plugin: { kind: 'calico' } },
     endpoint: { address: '192.0.2.5' },
   });
-  expect(seen.map((line) => line.trim().replace(/ +/g, ' '))).toEqual(
+  expect(output.map((line) => line.trim().replace(/ +/g, ' '))).toEqual(
     expect.arrayContaining(['CNI calico', 'no name in the list: named by Barque: master01', 'not read: variable colour']),
   );
-  expect(seen.join()).not.toContain('hunter2');
+  expect(output.join()).not.toContain('hunter2');
 });
 
-it('takes the hosts and settings of another installer', async () => {
+it('imports the hosts and settings of another installer', async () => {
   const [list, file] = [join(dir, 'hosts.yaml'), join(dir, 'prod.yaml')];
   await writeFile(
     list,
     'all: { vars: { ansible_user: ops, kube_version: v1.34.4 }, children: { kube_control_plane: { hosts: { m1: { ansible_host: 192.0.2.11 } } } } }\n',
   );
-  const { console } = person('', '', '', '', '192.0.2.5', file);
+  const { console } = scriptedConsole('', '', '', '', '192.0.2.5', file);
   await askForSpec(console, { list }, signal);
   const { nodes, access, kubernetes } = specIn(await readFile(file, 'utf8'));
   expect(nodes).toMatchObject([{ name: 'm1', address: '192.0.2.11', roles: ['master'] }]);
   expect([access.user, kubernetes.version]).toEqual(['ops', '1.34.4']);
 });
 
-it('refuses a file without hosts before it asks anything', async () => {
+it('rejects a file without hosts before any prompt', async () => {
   const list = join(dir, 'photo.png');
   await writeFile(list, Buffer.from([0x89, 0x50, 0x4e, 0x47, 0, 0, 0]));
-  const { console } = person();
+  const { console } = scriptedConsole();
   await expect(askForSpec(console, { list }, signal)).rejects.toMatchObject({ problems: [{ code: 'import.refused' }] });
   await expect(askForSpec(console, { list: join(dir, 'none') }, signal)).rejects.toMatchObject({
     problems: [{ code: 'import.unreadable' }],

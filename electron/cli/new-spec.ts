@@ -16,7 +16,7 @@ import { warnOfEndOfLife } from './end-of-life.ts';
 import { importSummary } from './host-list.ts';
 import { usualAddress } from '../../shared/spec/draft/document.ts';
 
-const words = {
+const messages = {
   en: {
     lead: 'A few questions, and the spec is written to a file. An empty answer means what is in brackets.',
     nodes: 'The hosts, one per line: ADDRESS NAME ROLE, such as 10.0.0.11 m1 master. An empty line ends the list.',
@@ -49,78 +49,79 @@ const words = {
   },
 };
 
-/** A question about a field of the draft. An answer that `put` cannot use is asked for again. */
+/** A prompt for a field of the draft. It is repeated if `apply` rejects the answer. */
 interface Question {
   readonly field: string;
-  readonly asks: string;
-  readonly usual: (draft: Draft) => string;
-  readonly put: (draft: Draft, answer: string) => Draft | undefined;
+  readonly prompt: string;
+  readonly defaultValue: (draft: Draft) => string;
+  readonly apply: (draft: Draft, answer: string) => Draft | undefined;
 }
 
-type Known = { readonly list?: string | undefined; readonly kubernetes?: string | undefined };
+type KnownInputs = { readonly list?: string | undefined; readonly kubernetes?: string | undefined };
 
 /**
- * Asks a person for what a spec needs, and writes it to a new file. Each answer is checked at once. Returns the path of the file.
- * @param known a file with hosts in any format that the window imports, and the version of the bundle
- * @throws {ProblemError} `import.*`, `spec.*` if the file with hosts cannot be used
+ * Prompts for the settings of a spec, validating each answer, and writes it to a new file. Returns the file's path.
+ * @param known a host list in any format that the UI imports, and the bundle's Kubernetes version
+ * @throws {ProblemError} `import.*`, `spec.*` if the host list is invalid
  */
-export async function askForSpec(console: Console, known: Known, signal: AbortSignal): Promise<string> {
-  const say = words[console.language];
-  const ask = async (question: string, usual: string): Promise<string> =>
-    (await console.line(`${question}${usual && ` [${usual}]`}: `, signal)).trim() || usual;
-  console.note(say.lead);
-  const hosts = known.list === undefined ? await typedHosts(console, signal) : await listedHosts(known.list, console, signal);
+export async function askForSpec(console: Console, known: KnownInputs, signal: AbortSignal): Promise<string> {
+  const msg = messages[console.language];
+  const ask = async (question: string, defaultValue: string): Promise<string> =>
+    (await console.line(`${question}${defaultValue && ` [${defaultValue}]`}: `, signal)).trim() || defaultValue;
+  console.note(msg.lead);
+  const hosts =
+    known.list === undefined ? await promptForHosts(console, signal) : await readHostsFile(known.list, console, signal);
   let draft = known.kubernetes === undefined ? hosts : { ...hosts, kubernetes: known.kubernetes };
-  for (const { field, asks, usual, put } of questionsFor(draft, known, say))
+  for (const { field, prompt, defaultValue, apply } of buildQuestions(draft, known, msg))
     for (let isAnswered = false; !isAnswered;) {
-      const next = put(draft, await ask(asks, usual(draft)));
-      const wrong = next ? problemsAt(next, (place) => place.node === undefined && place.field === field) : [];
-      console.problems(wrong);
-      isAnswered = next !== undefined && wrong.length === 0;
+      const next = apply(draft, await ask(prompt, defaultValue(draft)));
+      const problems = next ? findProblemsAt(next, (place) => place.node === undefined && place.field === field) : [];
+      console.problems(problems);
+      isAnswered = next !== undefined && problems.length === 0;
       if (next && isAnswered) draft = next;
     }
   draft = withoutImpossibleRenewal(draft);
   warnOfEndOfLife(console, draft.kubernetes);
-  if (draft.access.auth === 'key') console.note(say.key);
-  throwAll(problemsAt(draft, () => true));
+  if (draft.access.auth === 'key') console.note(msg.key);
+  throwAll(findProblemsAt(draft, () => true));
   for (;;) {
-    const path = await ask(say.file, `${draft.name}.yaml`);
-    if (await isWritten(path, draft)) {
-      console.note(say.written(path));
+    const path = await ask(msg.file, `${draft.name}.yaml`);
+    if (await writeNewSpec(path, draft)) {
+      console.note(msg.written(path));
       return path;
     }
-    console.note(say.exists);
+    console.note(msg.exists);
   }
 }
 
-/** The questions that the hosts leave open. */
-function questionsFor({ endpoint }: Draft, { kubernetes }: Known, say: (typeof words)['en']): readonly Question[] {
+/** The prompts for the settings that the host list does not provide. */
+function buildQuestions({ endpoint }: Draft, { kubernetes }: KnownInputs, msg: (typeof messages)['en']): readonly Question[] {
   return [
-    { field: 'name', asks: say.name, usual: ({ name }) => name, put: (draft, name) => ({ ...draft, name }) },
+    { field: 'name', prompt: msg.name, defaultValue: ({ name }) => name, apply: (draft, name) => ({ ...draft, name }) },
     ...(kubernetes === undefined
       ? [
           {
             field: 'kubernetes',
-            asks: say.version,
-            usual: (draft: Draft) => draft.kubernetes || defaultVersion,
-            put: (draft: Draft, version: string) => ({ ...draft, kubernetes: version }),
+            prompt: msg.version,
+            defaultValue: (draft: Draft) => draft.kubernetes || defaultVersion,
+            apply: (draft: Draft, version: string) => ({ ...draft, kubernetes: version }),
           },
         ]
       : []),
     {
       field: 'access.user',
-      asks: say.user,
-      usual: ({ access }) => access.user,
-      put: ({ access, ...draft }, user) => {
+      prompt: msg.user,
+      defaultValue: ({ access }) => access.user,
+      apply: ({ access, ...draft }, user) => {
         const become = user === 'root' ? 'none' : access.become === 'none' ? 'sudo' : access.become;
         return { ...draft, access: { ...access, user, become } };
       },
     },
     {
       field: 'access.auth',
-      asks: say.auth,
-      usual: ({ access }) => access.auth,
-      put: ({ access, ...draft }, auth) =>
+      prompt: msg.auth,
+      defaultValue: ({ access }) => access.auth,
+      apply: ({ access, ...draft }, auth) =>
         auth === 'password' || auth === 'key' || auth === 'agent' ? { ...draft, access: { ...access, auth } } : undefined,
     },
     ...(usualAddress(endpoint.kind) !== ''
@@ -128,86 +129,88 @@ function questionsFor({ endpoint }: Draft, { kubernetes }: Known, say: (typeof w
       : [
           {
             field: 'endpoint.address',
-            asks: say.address,
-            usual: (draft: Draft) => draft.endpoint.address,
-            put: (draft: Draft, address: string) => ({ ...draft, endpoint: { ...draft.endpoint, address } }),
+            prompt: msg.address,
+            defaultValue: (draft: Draft) => draft.endpoint.address,
+            apply: (draft: Draft, address: string) => ({ ...draft, endpoint: { ...draft.endpoint, address } }),
           },
         ]),
   ];
 }
 
-/** Asks for the hosts until they can be used. */
-async function typedHosts(console: Console, signal: AbortSignal): Promise<Draft> {
-  const say = words[console.language];
+/** Prompts for the hosts until the list is valid. */
+async function promptForHosts(console: Console, signal: AbortSignal): Promise<Draft> {
+  const msg = messages[console.language];
   for (;;) {
-    console.note(say.nodes);
+    console.note(msg.nodes);
     const imported = importText((await console.lines('> ', signal)).join('\n'));
-    const draft = draftOf(imported, console);
-    const wrong = problemsOf(imported, draft);
-    console.problems(wrong);
-    if (wrong.length === 0) return draft;
+    const draft = buildDraft(imported, console);
+    const problems = findHostProblems(imported, draft);
+    console.problems(problems);
+    if (problems.length === 0) return draft;
   }
 }
 
-/** The hosts of a file. @throws {ProblemError} `import.*`, `spec.*` */
-async function listedHosts(path: string, console: Console, signal: AbortSignal): Promise<Draft> {
+/** Imports the hosts from a file. @throws {ProblemError} `import.*`, `spec.*` */
+async function readHostsFile(path: string, console: Console, signal: AbortSignal): Promise<Draft> {
   const imported = await readHostList(path, signal);
-  const draft = draftOf(imported, console);
-  throwAll(problemsOf(imported, draft));
+  const draft = buildDraft(imported, console);
+  throwAll(findHostProblems(imported, draft));
   return draft;
 }
 
-/** A draft with what a list says. Without a master in it, the first hosts are masters: three, or one. */
-function draftOf(imported: Imported, console: Console): Draft {
+/** Builds a draft from an imported list. If it names no master, the first three hosts (or the first one) become masters. */
+function buildDraft(imported: Imported, console: Console): Draft {
   const { nodes, access, bastion, settings, secrets } = imported;
-  const say = words[console.language];
+  const msg = messages[console.language];
   const masters = nodes.some(({ roles }) => roles !== 'worker') ? 0 : nodes.length < 3 ? 1 : 3;
-  // the names that the import made up say "worker"
-  const madeUp = new Set(imported.assumed.flatMap(({ why, nodes: names }) => (why === 'name' && masters > 0 ? names : [])));
-  const chosen = named(
+  // the names that the import generated all say "worker"
+  const generatedNames = new Set(
+    imported.assumed.flatMap(({ why: reason, nodes: names }) => (reason === 'name' && masters > 0 ? names : [])),
+  );
+  const finalNodes = named(
     nodes.map((node, i): NodeDraft => ({
       ...node,
       ...(i < masters && { roles: 'master' }),
-      ...(madeUp.has(node.name) && { name: '' }),
+      ...(generatedNames.has(node.name) && { name: '' }),
     })),
   );
-  const renamed = new Map(nodes.map(({ name }, i) => [name, chosen[i]?.name ?? name]));
+  const renamed = new Map(nodes.map(({ name }, i) => [name, finalNodes[i]?.name ?? name]));
   const promoted = new Set(nodes.slice(0, masters).map(({ name }) => name));
   const assumed = imported.assumed
-    .map(({ why, nodes: names }) => ({
-      why,
-      nodes: names.filter((name) => why !== 'worker' || !promoted.has(name)).map((name) => renamed.get(name) ?? name),
+    .map(({ why: reason, nodes: names }) => ({
+      why: reason,
+      nodes: names.filter((name) => reason !== 'worker' || !promoted.has(name)).map((name) => renamed.get(name) ?? name),
     }))
     .filter(({ nodes: names }) => names.length > 0);
-  for (const line of importSummary({ ...imported, nodes: chosen, assumed }, console.language)) console.note(line);
-  if (secrets.length > 0) console.note(say.secrets);
+  for (const line of importSummary({ ...imported, nodes: finalNodes, assumed }, console.language)) console.note(line);
+  if (secrets.length > 0) console.note(msg.secrets);
   if (masters > 0 && nodes.length > 0) {
-    console.note(say.masters);
-    console.note(tableOf(chosen.slice(0, masters).map(({ name, address }) => [name, address])).trimEnd());
+    console.note(msg.masters);
+    console.note(tableOf(finalNodes.slice(0, masters).map(({ name, address }) => [name, address])).trimEnd());
   }
   return {
     ...withSettings(newDraft('prod'), settings),
-    nodes: chosen,
+    nodes: finalNodes,
     ...(access && { access }),
     ...(bastion && { bastion }),
   };
 }
 
-/** What is wrong with a list of hosts: as it was written, or else in the spec. */
-const problemsOf = ({ problems }: Imported, draft: Draft): readonly Problem[] =>
-  problems.length > 0 ? problems : problemsAt(draft, ({ node }) => node !== undefined);
+/** The problems of a host list: import errors if there are any, otherwise node errors in the resulting spec. */
+const findHostProblems = ({ problems }: Imported, draft: Draft): readonly Problem[] =>
+  problems.length > 0 ? problems : findProblemsAt(draft, ({ node }) => node !== undefined);
 
-function problemsAt(draft: Draft, isMeant: (place: Place) => boolean): readonly Problem[] {
-  const made = specOf(draft);
-  return 'problems' in made ? made.problems.flatMap(({ problem, places }) => (places.some(isMeant) ? [problem] : [])) : [];
+function findProblemsAt(draft: Draft, matches: (place: Place) => boolean): readonly Problem[] {
+  const result = specOf(draft);
+  return 'problems' in result ? result.problems.flatMap(({ problem, places }) => (places.some(matches) ? [problem] : [])) : [];
 }
 
-/** Writes the spec of a draft without problems; false if the file exists. */
-async function isWritten(path: string, draft: Draft): Promise<boolean> {
-  const made = specOf(draft);
-  if ('problems' in made) return false;
+/** Writes the spec of a valid draft; returns false if the file exists. */
+async function writeNewSpec(path: string, draft: Draft): Promise<boolean> {
+  const result = specOf(draft);
+  if ('problems' in result) return false;
   try {
-    await writeFile(path, made.text, { flag: 'wx' });
+    await writeFile(path, result.text, { flag: 'wx' });
     return true;
   } catch (error) {
     if (error instanceof Error && 'code' in error && error.code === 'EEXIST') return false;

@@ -5,29 +5,29 @@ import { lineOf } from '../../shared/plan/resources/name.ts';
 import { phaseWords, phases } from '../../shared/plan/phases.ts';
 import type { PlanResult } from '../engine/use-cases/plans.ts';
 
-const words = {
+const messages = {
   en: { nothing: 'nothing to change', satisfied: 'up to date', irreversible: 'irreversible' },
   zh: { nothing: '无需更改', satisfied: '无需更改', irreversible: '不可撤销' },
 };
 
-/** The whole plan as text: phases, steps, and what would change in each, with differences in files. */
+/** Formats a plan: phases, steps, and the changes of each, with file diffs. */
 export function planText({ steps, diffs: resourceDiffs, changes }: PlanResult, language: Language): string {
-  const say = words[language];
+  const msg = messages[language];
   const lines: string[] = [];
   for (const phase of phases) {
-    const ofPhase = steps.filter((step) => step.phase === phase);
-    if (ofPhase.length > 0) lines.push(`== ${phaseWords[phase][language]}`);
-    for (const step of ofPhase) {
-      const risk = step.risk === 'irreversible' ? `  [${say.irreversible}]` : '';
+    const phaseSteps = steps.filter((step) => step.phase === phase);
+    if (phaseSteps.length > 0) lines.push(`== ${phaseWords[phase][language]}`);
+    for (const step of phaseSteps) {
+      const risk = step.risk === 'irreversible' ? `  [${msg.irreversible}]` : '';
       lines.push(`  ${step.host}: ${wordsOf(step.title, language)}${risk}`);
       // one for each resource that differs, in the same order
       const diffs = step.changes.values();
       for (const { state, resource } of resourceDiffs.get(step.id) ?? []) {
-        lines.push(state === 'satisfied' ? `    = ${lineOf(resource)}  (${say.satisfied})` : `    ~ ${lineOf(resource)}`);
+        lines.push(state === 'satisfied' ? `    = ${lineOf(resource)}  (${msg.satisfied})` : `    ~ ${lineOf(resource)}`);
         if (state === 'unsatisfied') lines.push(...(diffs.next().value?.differences ?? []).map((line) => `        ${line}`));
       }
     }
   }
-  lines.push('', changes.length === 0 ? say.nothing : changeSummary(changes, language));
+  lines.push('', changes.length === 0 ? msg.nothing : changeSummary(changes, language));
   return `${lines.join('\n')}\n`;
 }

@@ -15,7 +15,7 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-const alone: Console = {
+const nonInteractiveConsole: Console = {
   language: 'en',
   interactive: false,
   print: () => undefined,
@@ -28,13 +28,14 @@ const alone: Console = {
   lines: () => Promise.reject(new Error('asked for lines')),
 };
 
-test('only the command line says which node this machine is, never the workspace', async () => {
+test('takes the local node only from --local, never from the workspace', async () => {
   const dir = join(folder, 'demo.barque');
   await createWorkspace(dir, 'demo', { spec: exampleSpec('three-masters-one-worker') });
   const intent = { schema: 'barque-intent/v1', bundle: '/media/site.barque', local: 'master-1' };
   await writeFile(join(dir, 'intent.json'), JSON.stringify(intent), { mode: 0o600 });
-  const opened = async (...argv: string[]) => await openSession(given('status', '-w', dir, ...argv), alone, false, signal);
-  expect((await opened()).reach.local).toBeUndefined();
-  expect((await opened()).deployed?.bundle).toBe('/media/site.barque');
-  expect((await opened('--local', 'master-2')).reach.local).toBe('master-2');
+  const open = async (...argv: string[]) =>
+    await openSession(given('status', '-w', dir, ...argv), nonInteractiveConsole, false, signal);
+  expect((await open()).reach.local).toBeUndefined();
+  expect((await open()).deployed?.bundle).toBe('/media/site.barque');
+  expect((await open('--local', 'master-2')).reach.local).toBe('master-2');
 });

@@ -6,11 +6,11 @@ import { statusLine, statusLineOf } from './status-json.ts';
 
 const spec = specOf();
 const lineWith = (change: Parameters<typeof observedOf>[1], vipHolders: readonly string[]) => {
-  const seen = { record: recordFor(spec), observed: observedOf(spec, change), vipHolders, mounts: new Map() };
-  return statusLine.parse(statusLineOf(statusIn(spec, clusterUid, { ...seen, problems: [], backups: [], skipped: [] })));
+  const observation = { record: recordFor(spec), observed: observedOf(spec, change), vipHolders, mounts: new Map() };
+  return statusLine.parse(statusLineOf(statusIn(spec, clusterUid, { ...observation, problems: [], backups: [], skipped: [] })));
 };
 
-test('has the fields of version 0.1.0, with their meaning', () => {
+test('keeps the fields of version 0.1.0 and their meaning', () => {
   const full = { ...memberOf('m2', ['m1', 'm2', 'm3']), alarms: ['NOSPACE' as const] };
   const line = lineWith({ m2: { etcd: full }, m3: { ...bare, reached: false }, w1: bare }, ['m1']);
   expect(line.vipHolders).toEqual(['m1']);
@@ -23,6 +23,6 @@ test('has the fields of version 0.1.0, with their meaning', () => {
   expect(line.warnings).toMatchObject([{ code: 'etcd.nospace' }]);
 });
 
-test('has empty lists where no API server answers and nobody holds the address', () => {
+test('has empty lists when no API server responds and no host holds the VIP', () => {
   expect(lineWith({ m1: bare, m2: bare, m3: bare }, [])).toMatchObject({ nodes: [], vipHolders: [] });
 });

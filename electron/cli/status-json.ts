@@ -16,7 +16,7 @@ const health = {
   endpoint: z.string().describe("the member's client URL"),
   healthy: z.boolean().describe('whether `state` is `healthy`'),
 };
-const [answering, absent] = memberStatus.options;
+const [responsive, unresponsive] = memberStatus.options;
 
 /** The line of `barque status --json`: the status, with the fields that programs written for version 0.1.0 read. */
 export const statusLine = clusterStatus.extend({
@@ -31,7 +31,7 @@ export const statusLine = clusterStatus.extend({
     .describe('absent until a deployment has finished'),
   hosts: z.array(hostStatus.extend({ ofThisCluster: z.boolean().describe('whether `belongs` is `here`') })),
   nodes: z.array(nodeStatus).describe('empty if no API server answers'),
-  etcd: z.array(z.discriminatedUnion('state', [answering.extend(health), absent.extend(health)])),
+  etcd: z.array(z.discriminatedUnion('state', [responsive.extend(health), unresponsive.extend(health)])),
   vipHolders: z.array(z.string()).describe('as `vip.holders`; empty without a VIP'),
   warnings: z.array(problem).describe('alarms of etcd, and members that are close to their quota'),
 });

@@ -7,8 +7,8 @@ import { clusterUid, specOf } from '../../test/fixtures/site.ts';
 import { statusMetrics } from './status-metrics.ts';
 
 const spec = specOf();
-const seen = { record: recordFor(spec), observed: observedOf(spec), vipHolders: ['m1'], problems: [], mounts: new Map() };
-const lost = (path: string) =>
+const observation = { record: recordFor(spec), observed: observedOf(spec), vipHolders: ['m1'], problems: [], mounts: new Map() };
+const lostFileFinding = (path: string) =>
   ({
     question: 'reboot',
     severity: 'warning',
@@ -19,15 +19,15 @@ const health: HealthReport = {
   works: 'yes',
   tolerates: 0,
   reboots: [],
-  findings: [lost('/a'), lost('/b')],
+  findings: [lostFileFinding('/a'), lostFileFinding('/b')],
   masters: [
     { host: 'm1', survives: 'no', lacks: ['endpoint'] },
     { host: 'm2', survives: 'unknown', lacks: [] },
   ],
 };
-const status = { ...statusIn(spec, clusterUid, { ...seen, backups: [], skipped: [] }), health };
+const status = { ...statusIn(spec, clusterUid, { ...observation, backups: [], skipped: [] }), health };
 
-it('has each series once, and NaN for what is unknown', () => {
+it('emits each series once, with NaN for unknown values', () => {
   const samples = statusMetrics('prod', status).match(/^barque_.*/gm) ?? [];
   expect(samples).toEqual(
     expect.arrayContaining([
@@ -41,6 +41,6 @@ it('has each series once, and NaN for what is unknown', () => {
   expect(new Set(samples.map((line) => line.split(' ')[0])).size).toBe(samples.length);
 });
 
-it('keeps a name inside its label', () => {
+it('escapes label values', () => {
   expect(statusMetrics('a"} 1\n\\', status)).toContain('barque_cluster_healthy{cluster="a\\"} 1\\n\\\\"} 0\n');
 });

@@ -5,16 +5,16 @@ type Sample = readonly [labels: Readonly<Record<string, string>>, value: number]
 
 const values: Readonly<Record<Answer, number>> = { yes: 1, no: 0, unknown: NaN };
 
-const escaped = (text: string): string => text.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n');
+const escapeLabel = (text: string): string => text.replace(/[\\"]/g, '\\$&').replaceAll('\n', '\\n');
 
-/** The status in Prometheus' text format. What was not observed is NaN, which satisfies no comparison. */
+/** Formats the status in Prometheus' text format. Unobserved values are NaN, which satisfies no comparison. */
 export function statusMetrics(cluster: string, status: ClusterStatus): string {
   const { at, health, expires, scheduled, etcd } = status;
   const gauge = (name: string, help: string, samples: readonly Sample[]): string[] => [
     `# HELP barque_${name} ${help}`,
     `# TYPE barque_${name} gauge`,
-    ...samples.map(([own, value]) => {
-      const labels = Object.entries({ cluster, ...own }).map(([key, text]) => `${key}="${escaped(text)}"`);
+    ...samples.map(([sampleLabels, value]) => {
+      const labels = Object.entries({ cluster, ...sampleLabels }).map(([key, text]) => `${key}="${escapeLabel(text)}"`);
       return `barque_${name}{${labels.join(',')}} ${value}`;
     }),
   ];
@@ -26,7 +26,7 @@ export function statusMetrics(cluster: string, status: ClusterStatus): string {
     const key = JSON.stringify(labels);
     counts.set(key, [labels, (counts.get(key)?.[1] ?? 0) + 1]);
   }
-  const backedUp = Math.max(backedUpIn(status) ?? 0, scheduled?.latest?.at ?? 0);
+  const lastBackupAt = Math.max(backedUpIn(status) ?? 0, scheduled?.latest?.at ?? 0);
   const members = etcd.filter((member) => 'version' in member);
   return [
     ...gauge('status_timestamp_seconds', 'When the cluster was checked.', [[{}, at / 1000]]),
@@ -54,7 +54,7 @@ export function statusMetrics(cluster: string, status: ClusterStatus): string {
       ]),
     ),
     ...gauge('finding', 'The findings with this code on this host.', [...counts.values()]),
-    ...gauge('backup_timestamp_seconds', 'When the latest backup was made; 0 without one.', [[{}, backedUp / 1000]]),
+    ...gauge('backup_timestamp_seconds', 'When the latest backup was made; 0 without one.', [[{}, lastBackupAt / 1000]]),
     ...gauge(
       'certificate_expiry_timestamp_seconds',
       "When the first of the workspace's certificates expires.",

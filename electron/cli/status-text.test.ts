@@ -7,9 +7,9 @@ import { statusText } from './status-text.ts';
 
 const spec = specOf();
 const masters = ['m1', 'm2', 'm3'];
-const textWith = (change: Parameters<typeof observedOf>[1], vipHolders = ['m1']) => {
+const renderStatus = (change: Parameters<typeof observedOf>[1], vipHolders = ['m1']) => {
   const observed = observedOf(spec, change);
-  const seen = {
+  const observation = {
     record: recordFor(spec),
     observed,
     vipHolders,
@@ -18,11 +18,11 @@ const textWith = (change: Parameters<typeof observedOf>[1], vipHolders = ['m1'])
     backups: [],
     skipped: ['helm/m2'],
   };
-  return statusText(checkedStatus(spec, seen), 'en').replace(/ {2,}/g, '  ');
+  return statusText(checkedStatus(spec, observation), 'en').replace(/ {2,}/g, '  ');
 };
 
 test('shows the state of the cluster, and the skipped steps of its deployment', () => {
-  const text = textWith({});
+  const text = renderStatus({});
   for (const line of [
     '  healthy  checked at',
     '  m1  10.0.0.11  reachable  in this cluster',
@@ -34,8 +34,8 @@ test('shows the state of the cluster, and the skipped steps of its deployment', 
   expect(text).toMatch(/^ {2}helm\/m2 {2}There is no Helm/m);
 });
 
-test('shows a host that was not reached as unknown, and distinguishes refusing from not answering', () => {
-  const text = textWith({
+test('shows an unreachable host as unknown, and distinguishes rejected credentials from no response', () => {
+  const text = renderStatus({
     m1: { api: { kind: 'refuses', said: 'x509' }, etcd: { ...memberOf('m1', masters), hasLeader: false } },
     m2: { ...bare, reached: false },
     w1: { mark: undefined, signs: [] },
@@ -48,13 +48,13 @@ test('shows a host that was not reached as unknown, and distinguishes refusing f
   expect(text).toMatch(/in no cluster$/m);
 });
 
-test('does not report a cluster as good if all nodes exist but something is wrong', () => {
-  expect(textWith({}, [])).toMatch(/^ {2}unhealthy {2}checked/m);
+test('reports a cluster as unhealthy if all nodes are up but no host holds the VIP', () => {
+  expect(renderStatus({}, [])).toMatch(/^ {2}unhealthy {2}checked/m);
 });
 
 test('shows the alarm of a full etcd, and its size against the quota', () => {
   const sizes = { dbSize: 2 ** 31, dbSizeInUse: 2 ** 29, quota: 2 ** 31 };
-  const text = textWith(
+  const text = renderStatus(
     Object.fromEntries(
       masters.map((host) => [host, { etcd: { ...memberOf(host, masters), ...sizes, alarms: ['NOSPACE' as const] } }]),
     ),
@@ -63,12 +63,12 @@ test('shows the alarm of a full etcd, and its size against the quota', () => {
     expect(text).toContain(`\n  ${line}`);
 });
 
-test('says how many masters may still fail, and counts one that was not reached as failed', () => {
-  expect(textWith({})).toContain('survives the loss of 1 master.');
-  expect(textWith({ m2: { ...bare, reached: false } })).toContain('No further master may fail');
+test('shows how many masters may still fail, counting an unreachable one as failed', () => {
+  expect(renderStatus({})).toContain('survives the loss of 1 master.');
+  expect(renderStatus({ m2: { ...bare, reached: false } })).toContain('No further master may fail');
 });
 
-test("lists the endpoint's own hosts in the endpoint's words", () => {
+test("lists the endpoint's own hosts with the endpoint's labels", () => {
   const withLvs = lvsSpec(3, 4);
   const status = checkedStatus(withLvs, {
     ...{ record: recordFor(withLvs), observed: observedOf(withLvs), endpointHosts: [runningDirector(3, [11, 13])] },

@@ -18,16 +18,16 @@ import { binarySizeText, sizeText } from '../../shared/model/text/size.ts';
 import { padTo } from './columns.ts';
 import { declarationOfHost } from '../../shared/spec/endpoint-hosts.ts';
 
-const words = {
+const messages = {
   en: {
     state: 'cluster',
-    seen: (time: string) => `checked at ${time}`,
+    checkedAt: (time: string) => `checked at ${time}`,
     hosts: 'hosts',
-    reached: 'reachable',
-    away: 'UNREACHABLE',
+    reachable: 'reachable',
+    unreachable: 'UNREACHABLE',
     belongs: { here: 'in this cluster', elsewhere: 'IN ANOTHER CLUSTER', nowhere: 'in no cluster', unknown: '' },
     nodes: 'Kubernetes nodes',
-    silent: 'no API server answers',
+    noApiServer: 'no API server answers',
     ready: 'Ready',
     notReady: 'NOT READY',
     cordoned: 'cordoned',
@@ -41,7 +41,7 @@ const words = {
       silent: 'NOT RESPONDING',
       unknown: 'unknown: host unreachable',
     },
-    leads: 'leader',
+    leader: 'leader',
     alarm: (alarms: string) => `ALARM ${alarms}`,
     databases: 'etcd databases',
     ofQuota: (size: string, quota: string, percent: number) => `${size} of ${quota} (${percent} %)`,
@@ -55,13 +55,13 @@ const words = {
       unknown: 'unknown: host unreachable',
     },
     vip: 'VIP',
-    nobody: 'nobody',
+    noHolder: 'nobody',
     skipped: 'skipped at deployment',
     backup: 'latest backup',
     scheduled: 'scheduled backups',
     noneYet: 'none yet',
     overdue: 'OVERDUE',
-    notAsked: 'UNKNOWN: could not be asked',
+    notQueried: 'UNKNOWN: could not be asked',
     ago: (hours: number) => (hours < 1 ? 'less than an hour ago' : `${hours} h ago`),
     disks: 'etcd disks',
     free: (free: string, size: string) => `${free} of ${size} free`,
@@ -73,13 +73,13 @@ const words = {
   },
   zh: {
     state: '集群',
-    seen: (time: string) => `查看时间 ${time}`,
+    checkedAt: (time: string) => `查看时间 ${time}`,
     hosts: '主机',
-    reached: '可达',
-    away: '不可达',
+    reachable: '可达',
+    unreachable: '不可达',
     belongs: { here: '属于本集群', elsewhere: '属于另一个集群', nowhere: '不属于任何集群', unknown: '' },
     nodes: 'Kubernetes 节点',
-    silent: '没有 API server 应答',
+    noApiServer: '没有 API server 应答',
     ready: 'Ready',
     notReady: '未就绪',
     cordoned: '已停止调度',
@@ -93,7 +93,7 @@ const words = {
       silent: '无应答',
       unknown: '未知：主机不可达',
     },
-    leads: 'leader',
+    leader: 'leader',
     alarm: (alarms: string) => `告警 ${alarms}`,
     databases: 'etcd 数据库',
     ofQuota: (size: string, quota: string, percent: number) => `${size} / ${quota}（${percent}%）`,
@@ -102,13 +102,13 @@ const words = {
     apiServers: 'API server',
     apis: { answers: '正常', refuses: '拒绝凭据', silent: '无应答', unknown: '未知：主机不可达' },
     vip: '虚拟 IP',
-    nobody: '无',
+    noHolder: '无',
     skipped: '部署时跳过的步骤',
     backup: '最近一次备份',
     scheduled: '定时备份',
     noneYet: '尚无',
     overdue: '已逾期',
-    notAsked: '未知：未能查询',
+    notQueried: '未知：未能查询',
     ago: (hours: number) => (hours < 1 ? '不到 1 小时前' : `${hours} 小时前`),
     disks: 'etcd 所在磁盘',
     free: (free: string, size: string) => `可用 ${free}，共 ${size}`,
@@ -120,75 +120,79 @@ const words = {
   },
 };
 
-/** The status of a cluster as text; whatever is wrong is in capitals. */
-export function statusText(found: ClusterStatus, language: Language): string {
-  const { at, state, health, hosts, nodes, etcd, apiServers, vip, skipped, scheduled, etcdDisks, expires } = found;
-  const backedUp = backedUpIn(found);
-  const w = words[language];
-  const meaning = meaningOf(found);
-  const tolerated = toleratedFailures(found);
-  const support = supportOf(found);
+/** Formats the status of a cluster; faults are in capitals. */
+export function statusText(status: ClusterStatus, language: Language): string {
+  const { at, state, health, hosts, nodes, etcd, apiServers, vip, skipped, scheduled, etcdDisks, expires } = status;
+  const lastBackupAt = backedUpIn(status);
+  const msg = messages[language];
+  const stateKey = meaningOf(status);
+  const tolerated = toleratedFailures(status);
+  const support = supportOf(status);
   const row = (...cells: string[]) =>
     `  ${cells
       .map((cell) => padTo(cell, 26))
       .join(' ')
       .trimEnd()}`;
-  const made = (time: number) => [new Date(time).toISOString(), w.ago(Math.floor((at - time) / 3_600_000))];
+  const backupTimeCells = (time: number) => [new Date(time).toISOString(), msg.ago(Math.floor((at - time) / 3_600_000))];
   const scheduledRows = ({ latest, overdue, unknown = [] }: NonNullable<ClusterStatus['scheduled']>) => [
     ...(latest === undefined && unknown.length > 0
       ? []
-      : [row(...(latest ? [...made(latest.at), latest.host] : [w.noneYet]), overdue ? w.overdue : '')]),
-    ...unknown.map((host) => row(host, w.notAsked)),
+      : [row(...(latest ? [...backupTimeCells(latest.at), latest.host] : [msg.noneYet]), overdue ? msg.overdue : '')]),
+    ...unknown.map((host) => row(host, msg.notQueried)),
   ];
-  const stateOf = (member: MemberStatus) =>
-    alarmsOf(member).length > 0 ? w.alarm(alarmsOf(member).join(', ')) : w.members[member.state];
+  const formatMemberState = (member: MemberStatus) =>
+    alarmsOf(member).length > 0 ? msg.alarm(alarmsOf(member).join(', ')) : msg.members[member.state];
   const databases = etcd.flatMap((member) => {
     if (!('version' in member)) return [];
     const { host, dbSize, dbSizeInUse, quota } = member;
     const size = binarySizeText(dbSize);
-    const filled =
-      quota === undefined ? w.noQuota(size) : w.ofQuota(size, binarySizeText(quota), Math.floor((100 * dbSize) / quota));
-    return [row(host, filled, dbSizeInUse === undefined ? '' : w.inUse(binarySizeText(dbSizeInUse)))];
+    const usage =
+      quota === undefined ? msg.noQuota(size) : msg.ofQuota(size, binarySizeText(quota), Math.floor((100 * dbSize) / quota));
+    return [row(host, usage, dbSizeInUse === undefined ? '' : msg.inUse(binarySizeText(dbSizeInUse)))];
   });
   const details = 'said' in state ? state.said : [];
-  const diskOf = ({ usage }: HostStatus): string =>
-    usage?.disk ? w.diskFree(Math.floor((100 * usage.disk.free) / usage.disk.size)) : '';
+  const formatDisk = ({ usage }: HostStatus): string =>
+    usage?.disk ? msg.diskFree(Math.floor((100 * usage.disk.free) / usage.disk.size)) : '';
   return [
-    w.state,
-    row(stateWords[language][meaning] ?? meaning, w.seen(new Date(at).toISOString())),
+    msg.state,
+    row(stateWords[language][stateKey] ?? stateKey, msg.checkedAt(new Date(at).toISOString())),
     ...details.map((line) => `    ${line}`),
     ...(health ? answerLines(health, language) : []),
-    w.hosts,
-    ...hosts.map((h) => row(h.name, h.address, h.reached ? w.reached : w.away, w.belongs[h.belongs], diskOf(h))),
-    w.nodes,
-    ...(nodes?.map((n) => row(n.name, n.ready ? w.ready : w.notReady, n.version, n.cordoned ? w.cordoned : '')) ?? [
-      row(w.silent),
+    msg.hosts,
+    ...hosts.map((h) =>
+      row(h.name, h.address, h.reached ? msg.reachable : msg.unreachable, msg.belongs[h.belongs], formatDisk(h)),
+    ),
+    msg.nodes,
+    ...(nodes?.map((n) => row(n.name, n.ready ? msg.ready : msg.notReady, n.version, n.cordoned ? msg.cordoned : '')) ?? [
+      row(msg.noApiServer),
     ]),
-    w.etcd,
-    ...etcd.map((member) => row(member.host, stateOf(member), ...saidBy(member, w.leads))),
-    ...(databases.length === 0 ? [] : [w.databases, ...databases]),
-    w.apiServers,
-    ...apiServers.map((api) => row(api.host, w.apis[api.state])),
-    ...(vip === undefined ? [] : [w.vip, row(vip.address, vip.holders.join(', ') || w.nobody)]),
-    ...endpointHostsIn(found).flatMap((one, index) => {
-      const { plural, status } = declarationOfHost(one.host).words;
-      return [...(index === 0 ? [plural[language]] : []), row(one.host, status(one)[language])];
+    msg.etcd,
+    ...etcd.map((member) => row(member.host, formatMemberState(member), ...memberDetails(member, msg.leader))),
+    ...(databases.length === 0 ? [] : [msg.databases, ...databases]),
+    msg.apiServers,
+    ...apiServers.map((api) => row(api.host, msg.apis[api.state])),
+    ...(vip === undefined ? [] : [msg.vip, row(vip.address, vip.holders.join(', ') || msg.noHolder)]),
+    ...endpointHostsIn(status).flatMap((one, index) => {
+      const { plural, status: describeHost } = declarationOfHost(one.host).words;
+      return [...(index === 0 ? [plural[language]] : []), row(one.host, describeHost(one)[language])];
     }),
-    ...(backedUp === undefined ? [] : [w.backup, row(...made(backedUp))]),
-    ...(scheduled === undefined ? [] : [w.scheduled, ...scheduledRows(scheduled)]),
-    ...(tolerated === undefined ? [] : [w.quorum, row(toleranceWords(tolerated, language))]),
-    ...(etcdDisks.length === 0 ? [] : [w.disks]),
-    ...etcdDisks.map(({ host, free, size }) => row(host, w.free(sizeText(free), sizeText(size)))),
-    ...(expires === undefined ? [] : [w.expires, row(expires.until.slice(0, 10), expires.certificate, expires.host ?? '')]),
-    ...(support === undefined ? [] : [w.support, row(support.version, (support.hasEnded ? w.ended : w.until)(support.until))]),
+    ...(lastBackupAt === undefined ? [] : [msg.backup, row(...backupTimeCells(lastBackupAt))]),
+    ...(scheduled === undefined ? [] : [msg.scheduled, ...scheduledRows(scheduled)]),
+    ...(tolerated === undefined ? [] : [msg.quorum, row(toleranceWords(tolerated, language))]),
+    ...(etcdDisks.length === 0 ? [] : [msg.disks]),
+    ...etcdDisks.map(({ host, free, size }) => row(host, msg.free(sizeText(free), sizeText(size)))),
+    ...(expires === undefined ? [] : [msg.expires, row(expires.until.slice(0, 10), expires.certificate, expires.host ?? '')]),
+    ...(support === undefined
+      ? []
+      : [msg.support, row(support.version, (support.hasEnded ? msg.ended : msg.until)(support.until))]),
     ...(skipped.length === 0
       ? []
-      : [w.skipped, ...skipped.map((step) => `  ${step}  ${skipCost(titleIn(step), language) ?? ''}`)]),
+      : [msg.skipped, ...skipped.map((step) => `  ${step}  ${skipCost(titleIn(step), language) ?? ''}`)]),
     // last, so that they stay on the screen
     ...(health ? findingLines(health, language) : []),
     '',
   ].join('\n');
 }
 
-const saidBy = (member: MemberStatus, leads: string): string[] =>
-  'version' in member ? [member.version, member.leads ? leads : ''] : [];
+const memberDetails = (member: MemberStatus, leaderLabel: string): string[] =>
+  'version' in member ? [member.version, member.leads ? leaderLabel : ''] : [];

@@ -1,6 +1,6 @@
 import { wrongValue } from './arguments.ts';
 
-/** The next moment at which this computer's clock shows the time that `--until` names. */
+/** Parses `--until` into the next occurrence of that local time. */
 export function untilOf(time: string | undefined, now = new Date()): Date | undefined {
   if (time === undefined) return undefined;
   const [, hours, minutes] = /^([01]?\d|2[0-3]):([0-5]\d)$/.exec(time) ?? [];

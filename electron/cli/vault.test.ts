@@ -18,64 +18,77 @@ beforeEach(async () => {
 afterEach(() => rm(dir, { recursive: true }));
 
 const signal = new AbortController().signal;
-/** Opens the vault while a simulated person types these secrets in turn; with an empty list there is no terminal. */
-async function opened(typed: readonly string[], ...options: string[]) {
-  const left = [...typed];
-  const [asked, warned]: [string[], string[]] = [[], []];
+/** Opens the vault with these secrets typed in order; an empty list means that there is no terminal. */
+async function openWithInput(typed: readonly string[], ...options: string[]) {
+  const unusedAnswers = [...typed];
+  const [prompts, warningCodes]: [string[], string[]] = [[], []];
   const console: Console = {
     language: 'en',
     interactive: typed.length > 0,
     print: () => undefined,
     note: () => undefined,
     problems: () => undefined,
-    warnings: (findings) => warned.push(...findings.map(({ problem }) => problem.code)),
+    warnings: (findings) => warningCodes.push(...findings.map(({ problem }) => problem.code)),
     confirm: () => Promise.reject(new Error('asked to confirm')),
     secret: (question) => {
-      asked.push(question);
-      const answer = left.shift();
+      prompts.push(question);
+      const answer = unusedAnswers.shift();
       return answer === undefined ? Promise.reject(new Error('asked once too often')) : Promise.resolve(answer);
     },
     line: () => Promise.reject(new Error('asked for a line')),
     lines: () => Promise.reject(new Error('asked for lines')),
   };
   const access = vaultAccess(given('status', '-w', workspace.dir, ...options), console, signal);
-  const end = await openVault(workspace, access, signal).then(
+  const result = await openVault(workspace, access, signal).then(
     () => workspace.vault.state(),
     (error: unknown) => (error instanceof ProblemError ? error.problems[0].code : String(error)),
   );
-  return { end, asked: asked.length, warned, left };
+  return { result, prompts: prompts.length, warningCodes, unusedAnswers };
 }
 
 describe('a new workspace', () => {
   test.each([
     ['typed twice', ['three masts', 'three masts'], 'unlocked', 2],
-    ['typed again after a slip', ['three masts', 'three mists', 'three masts', 'three masts'], 'unlocked', 4],
-    ['not wanted', [''], 'plain', 1],
+    ['retyped after a typo', ['three masts', 'three mists', 'three masts', 'three masts'], 'unlocked', 4],
+    ['left empty', [''], 'plain', 1],
     ['too short', ['short', 'short'], 'vault.passphrase-short', 2],
-  ] as const)('asks for a passphrase on a terminal: %s', async (_, typed, end, asked) => {
-    expect(await opened(typed)).toMatchObject({ end, asked, left: [], warned: end === 'plain' ? ['vault.plain'] : [] });
+  ] as const)('asks for a passphrase on a terminal: %s', async (_, typed, result, prompts) => {
+    expect(await openWithInput(typed)).toMatchObject({
+      result,
+      prompts,
+      unusedAnswers: [],
+      warningCodes: result === 'plain' ? ['vault.plain'] : [],
+    });
   });
 
   test('is encrypted with a given passphrase, without a question', async () => {
     const file = join(dir, 'passphrase');
     await writeFile(file, 'three masts\n', { mode: 0o600 });
-    expect(await opened(['never'], '--passphrase', file)).toMatchObject({ end: 'unlocked', asked: 0, warned: [] });
+    expect(await openWithInput(['never'], '--passphrase', file)).toMatchObject({
+      result: 'unlocked',
+      prompts: 0,
+      warningCodes: [],
+    });
     workspace.vault.lock();
-    expect(await opened(['three masts'])).toMatchObject({ end: 'unlocked', asked: 1 });
+    expect(await openWithInput(['three masts'])).toMatchObject({ result: 'unlocked', prompts: 1 });
   });
 
   test.each([[[]], [['--yes']]])(
     'stays plain, with a warning, if there is no terminal or questions are disabled (%j)',
     async (options) => {
       const typed = options.length === 0 ? [] : ['never'];
-      expect(await opened(typed, ...options)).toMatchObject({ end: 'plain', asked: 0, warned: ['vault.plain'] });
+      expect(await openWithInput(typed, ...options)).toMatchObject({
+        result: 'plain',
+        prompts: 0,
+        warningCodes: ['vault.plain'],
+      });
     },
   );
 });
 
 test('an existing plain vault causes a warning, but no question', async () => {
   await workspace.vault.set('ssh', 'x');
-  expect(await opened(['never'])).toMatchObject({ end: 'plain', asked: 0, warned: ['vault.plain'] });
+  expect(await openWithInput(['never'])).toMatchObject({ result: 'plain', prompts: 0, warningCodes: ['vault.plain'] });
 });
 
 describe('a locked vault', () => {
@@ -85,10 +98,10 @@ describe('a locked vault', () => {
   });
   test.each([
     ['the right one', ['three masts'], 'unlocked'],
-    ['a slip, then the right one', ['three mists', 'three masts'], 'unlocked'],
+    ['a typo, then the right one', ['three mists', 'three masts'], 'unlocked'],
     ['three wrong ones', ['a', 'b', 'c'], 'vault.wrong-passphrase'],
-    ['nobody', [], 'vault.locked'],
-  ] as const)('is unlocked with a typed passphrase: %s', async (_, typed, end) => {
-    expect(await opened(typed)).toMatchObject({ end, left: [], warned: [] });
+    ['no terminal', [], 'vault.locked'],
+  ] as const)('is unlocked with a typed passphrase: %s', async (_, typed, result) => {
+    expect(await openWithInput(typed)).toMatchObject({ result, unusedAnswers: [], warningCodes: [] });
   });
 });

@@ -1,4 +1,4 @@
-// One window for the interface, and a separate process for the engine, which continues without the window.
+// The desktop application: one window for the UI, and a separate process for the engine, which outlives the window.
 import { join } from 'node:path';
 import { app, type BrowserWindow, dialog, type MessageBoxOptions, powerSaveBlocker, session } from 'electron';
 import type { Settings } from '../../shared/contract/application.ts';
@@ -14,24 +14,24 @@ import { keepingAwake } from './wake.ts';
 import { confineContents, connectRenderers, openWindow } from './window.ts';
 import { language, words } from './words.ts';
 
-const here = import.meta.dirname;
+const moduleDir = import.meta.dirname;
 const { config } = foldersOf(process.env);
 app.setPath('userData', join(config, 'window'));
 
-/** The settings that the engine's process writes. What reads them is loaded late, because it would delay the window. */
-async function settings(): Promise<Settings> {
+/** Reads the settings that the engine process writes. The reader is loaded lazily, because it would delay the window. */
+async function readSettings(): Promise<Settings> {
   const { ApplicationFile } = await import('../engine/api/application-file.ts');
   return new ApplicationFile(config).settings();
 }
 
-/** The package that was opened with the application, until a window shows it. */
-let opened = bundleIn(process.argv.slice(1), process.cwd());
+/** The bundle that the application was opened with, until a window shows it. */
+let pendingBundle = bundleIn(process.argv.slice(1), process.cwd());
 let show = (): void => undefined;
 const openWith = (file: string | undefined) => {
-  opened = file;
+  pendingBundle = file;
   show();
 };
-// macOS tells it in this way, also before the application is ready
+// macOS reports an opened file with this event, possibly before the application is ready
 app.on('open-file', (event, path) => {
   event.preventDefault();
   openWith(path);
@@ -45,72 +45,72 @@ async function run(): Promise<void> {
   confineContents();
   setApplicationMenu();
 
-  const stayAwake = keepingAwake(powerSaveBlocker);
+  const setBusy = keepingAwake(powerSaveBlocker);
   const engine = new EngineProcess(
-    join(here, 'engine.mjs'),
+    join(moduleDir, 'engine.mjs'),
     (busy) => {
-      stayAwake(busy);
+      setBusy(busy);
       // the application was only open for a run in the background, which has ended
-      if (!busy && shown === undefined) app.quit();
+      if (!busy && mainWindow === undefined) app.quit();
     },
     () => {
       // a run in the background waits for an answer
-      if (shown === undefined) show();
+      if (mainWindow === undefined) show();
     },
   );
   connectRenderers(engine);
-  // now, and not when the page has loaded: its first request is for the list of clusters
+  // start now rather than after the page has loaded, because its first request is for the list of clusters
   engine.start();
 
-  let shown: BrowserWindow | undefined;
-  let ending = false;
+  let mainWindow: BrowserWindow | undefined;
+  let isQuitting = false;
   const open = async () => {
-    const window = openWindow(join(here, 'preload.cjs'));
-    shown = window;
-    window.on('closed', () => (shown = undefined));
+    const window = openWindow(join(moduleDir, 'preload.cjs'));
+    mainWindow = window;
+    window.on('closed', () => (mainWindow = undefined));
     window.on('close', (event) => {
-      if (!engine.busy || ending) return;
+      if (!engine.busy || isQuitting) return;
       event.preventDefault();
-      void ask(window);
+      void confirmClose(window);
     });
     await load(window);
   };
   const load = async (window: BrowserWindow) => {
-    const address = page + hashFor(opened);
-    opened = undefined;
+    const address = page + hashFor(pendingBundle);
+    pendingBundle = undefined;
     await window.loadURL(address);
   };
   show = () => {
-    if (shown === undefined) void open();
+    if (mainWindow === undefined) void open();
     else {
-      if (opened !== undefined) void load(shown);
-      if (shown.isMinimized()) shown.restore();
-      shown.focus();
+      if (pendingBundle !== undefined) void load(mainWindow);
+      if (mainWindow.isMinimized()) mainWindow.restore();
+      mainWindow.focus();
     }
   };
-  let asking = false;
-  /** Asks the operator what to do with a running run when the window is closed. Closing the window again does not ask again. */
-  const ask = async (window: BrowserWindow | undefined) => {
-    if (asking) return;
-    asking = true;
-    const { language: chosen = language() } = await settings().catch((): Settings => ({}));
-    const say = words[chosen];
+  let isDialogOpen = false;
+  /** Asks what to do with an active run when the window is closed. Only one such dialog is open at a time. */
+  const confirmClose = async (window: BrowserWindow | undefined) => {
+    if (isDialogOpen) return;
+    isDialogOpen = true;
+    const { language: preferred = language() } = await readSettings().catch((): Settings => ({}));
+    const msg = words[preferred];
     const question: MessageBoxOptions = {
       type: 'question',
-      message: say.running,
-      detail: say.consequence,
-      buttons: [say.background, say.stop, say.stay],
+      message: msg.running,
+      detail: msg.consequence,
+      buttons: [msg.background, msg.stop, msg.stay],
       defaultId: 0,
       cancelId: 2,
       noLink: true,
     };
-    const asked = window === undefined ? dialog.showMessageBox(question) : dialog.showMessageBox(window, question);
-    const { response } = await asked.finally(() => (asking = false));
+    const dialogResult = window === undefined ? dialog.showMessageBox(question) : dialog.showMessageBox(window, question);
+    const { response } = await dialogResult.finally(() => (isDialogOpen = false));
     if (response === 0) window?.destroy();
-    if (response === 1) end();
+    if (response === 1) quit();
   };
-  const end = () => {
-    ending = true;
+  const quit = () => {
+    isQuitting = true;
     void engine.close().finally(() => app.exit(0));
   };
   app.on('second-instance', (_event, argv, folder) => openWith(bundleIn(argv.slice(1), folder)));
@@ -121,8 +121,8 @@ async function run(): Promise<void> {
   app.on('before-quit', (event) => {
     event.preventDefault();
     // macOS keeps the application in the Dock without a window
-    if (engine.busy && !ending && (shown !== undefined || process.platform === 'darwin')) void ask(shown);
-    else if (!ending) end();
+    if (engine.busy && !isQuitting && (mainWindow !== undefined || process.platform === 'darwin')) void confirmClose(mainWindow);
+    else if (!isQuitting) quit();
   });
   await open();
 }

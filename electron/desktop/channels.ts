@@ -1,4 +1,4 @@
-/** The page asks for a channel to the engine. */
+/** The IPC message with which the page requests a channel to the engine. */
 export const engineWanted = 'engine-wanted';
-/** The answer, with a port for the channel. */
+/** The reply, which carries the channel's port. */
 export const engineChannel = 'engine';

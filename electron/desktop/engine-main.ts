@@ -1,4 +1,4 @@
-// The engine's process of the desktop application. It has no window and continues when the page is reloaded.
+// The engine process of the desktop application. It has no window and survives page reloads.
 import type { MessagePortMain } from 'electron';
 import manifest from '../../package.json' with { type: 'json' };
 import type { Port } from '../../shared/contract/wire.ts';
@@ -10,40 +10,40 @@ import { type FromEngineProcess, toEngine } from './engine-messages.ts';
 import { SystemProtector } from './system-protector.ts';
 
 letHeapGrow();
-const tell = (message: FromEngineProcess) => process.parentPort.postMessage(message);
-let keeper: SystemProtector | undefined;
+const send = (message: FromEngineProcess) => process.parentPort.postMessage(message);
+let protector: SystemProtector | undefined;
 const engine = openEngine({
   ...foldersOf(process.env),
   host: 'desktop',
   version: manifest.version,
-  systemProtector: () => keeper,
-  onAsked: () => tell({ type: 'asked' }),
+  systemProtector: () => protector,
+  onAsked: () => send({ type: 'asked' }),
 });
-engine.onBusy((busy) => tell({ type: 'busy', busy }));
+engine.onBusy((busy) => send({ type: 'busy', busy }));
 
 process.parentPort.on('message', ({ data, ports: [port] }) => {
   const message = toEngine.parse(data);
   switch (message.type) {
     case 'connect':
-      if (port !== undefined) serve(engine.api, portOf(port));
+      if (port !== undefined) serve(engine.api, adaptPort(port));
       break;
     case 'keeper':
-      keeper = message.name === undefined ? undefined : new SystemProtector(message.name, tell);
+      protector = message.name === undefined ? undefined : new SystemProtector(message.name, send);
       break;
     case 'kept':
-      keeper?.answered(message);
+      protector?.answered(message);
       break;
     case 'close':
       void engine.close().finally(() => process.exit(0));
   }
 });
 
-const portOf = (port: MessagePortMain): Port => ({
+const adaptPort = (port: MessagePortMain): Port => ({
   send: (message) => port.postMessage(message),
-  onMessage: (take) => {
-    port.on('message', ({ data }) => take(data));
+  onMessage: (listener) => {
+    port.on('message', ({ data }) => listener(data));
     port.start();
   },
-  onClose: (ended) => void port.on('close', ended),
+  onClose: (listener) => void port.on('close', listener),
   close: () => port.close(),
 });

@@ -8,9 +8,9 @@ const id = z.int().min(0);
 export const toEngine = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('connect') }),
   z.strictObject({ type: z.literal('close') }),
-  /** Whether the operating system's keyring is available; the engine requests it with `keep`. */
+  /** The name of the OS keyring, if one is available; the engine uses it with `keep` messages. */
   z.strictObject({ type: z.literal('keeper'), name: z.string().optional() }),
-  /** The answer to `keep`; without `bytes` it failed. */
+  /** The reply to `keep`; `bytes` is absent on failure. */
   z.strictObject({ type: z.literal('kept'), id, bytes: base64.optional() }),
 ]);
 export type ToEngine = z.infer<typeof toEngine>;
@@ -18,7 +18,7 @@ export type ToEngine = z.infer<typeof toEngine>;
 /** Messages from the engine's process to the application. */
 export const fromEngineProcess = z.discriminatedUnion('type', [
   z.strictObject({ type: z.literal('busy'), busy: z.boolean() }),
-  /** The operator has to answer a question. */
+  /** A run is waiting for the operator to answer a prompt. */
   z.strictObject({ type: z.literal('asked') }),
   /** Asks to encrypt or decrypt a key with the operating system's keyring, which only the main process can use. */
   z.strictObject({ type: z.literal('keep'), id, how: z.enum(['protect', 'recover']), bytes: base64 }),

@@ -2,18 +2,18 @@ import { type MessagePortMain, utilityProcess, type UtilityProcess } from 'elect
 import { fromEngineProcess, type ToEngine } from './engine-messages.ts';
 import { keep, systemKeeper } from './system-keeper.ts';
 
-/** Runs the engine in its own process. If it has ended, it is started again for the next page. */
+/** Runs the engine in its own process, and restarts it for the next page if it has exited. */
 export class EngineProcess {
   readonly #script: string;
   readonly #onBusy: (busy: boolean) => void;
-  readonly #onAsked: () => void;
+  readonly #onPrompt: () => void;
   #process: UtilityProcess | undefined;
   #busy = false;
 
-  constructor(script: string, onBusy: (busy: boolean) => void, onAsked: () => void) {
+  constructor(script: string, onBusy: (busy: boolean) => void, onPrompt: () => void) {
     this.#script = script;
     this.#onBusy = onBusy;
-    this.#onAsked = onAsked;
+    this.#onPrompt = onPrompt;
   }
 
   /** Whether a run is in progress. */
@@ -21,9 +21,9 @@ export class EngineProcess {
     return this.#busy;
   }
 
-  /** Starts its process, unless that runs already. */
+  /** Starts the process unless it is running. */
   start(): UtilityProcess {
-    return (this.#process ??= this.#started());
+    return (this.#process ??= this.#spawn());
   }
 
   /** Connects one more page to the engine, through this port. */
@@ -32,34 +32,34 @@ export class EngineProcess {
     this.start().postMessage(message, [port]);
   }
 
-  /** Cancels its runs and waits until it has ended. */
+  /** Cancels the engine's runs and waits for the process to exit. */
   async close(): Promise<void> {
     const running = this.#process;
     if (running === undefined) return;
-    const ended = new Promise((resolve) => running.once('exit', resolve));
+    const exited = new Promise((resolve) => running.once('exit', resolve));
     const message: ToEngine = { type: 'close' };
     running.postMessage(message);
-    await ended;
+    await exited;
   }
 
-  #started(): UtilityProcess {
-    const started = utilityProcess.fork(this.#script, [], { serviceName: 'Barque engine', stdio: 'inherit' });
-    const tell = (message: ToEngine) => started.postMessage(message);
-    started.on('message', (message) => {
-      const told = fromEngineProcess.parse(message);
-      if (told.type === 'busy') this.#is(told.busy);
-      else if (told.type === 'asked') this.#onAsked();
-      else void keep(told.how, told.bytes).then((bytes) => tell({ type: 'kept', id: told.id, bytes }));
+  #spawn(): UtilityProcess {
+    const child = utilityProcess.fork(this.#script, [], { serviceName: 'Barque engine', stdio: 'inherit' });
+    const send = (message: ToEngine) => child.postMessage(message);
+    child.on('message', (message) => {
+      const received = fromEngineProcess.parse(message);
+      if (received.type === 'busy') this.#setBusy(received.busy);
+      else if (received.type === 'asked') this.#onPrompt();
+      else void keep(received.how, received.bytes).then((bytes) => send({ type: 'kept', id: received.id, bytes }));
     });
-    void systemKeeper().then((name) => tell({ type: 'keeper', name }));
-    started.once('exit', () => {
+    void systemKeeper().then((name) => send({ type: 'keeper', name }));
+    child.once('exit', () => {
       this.#process = undefined;
-      this.#is(false);
+      this.#setBusy(false);
     });
-    return started;
+    return child;
   }
 
-  #is(busy: boolean): void {
+  #setBusy(busy: boolean): void {
     if (this.#busy === busy) return;
     this.#busy = busy;
     this.#onBusy(busy);

@@ -5,13 +5,13 @@ import { page } from './scheme.ts';
 const policy = contentPolicy("'self'");
 
 /** URLs of files that the page created in memory, to be saved. */
-const ownBlob = `blob:${page}`;
+const ownBlobPrefix = `blob:${page}`;
 
-const allowed: ReadonlySet<string> = new Set(['notifications', 'clipboard-sanitized-write']);
+const allowedPermissions: ReadonlySet<string> = new Set(['notifications', 'clipboard-sanitized-write']);
 
 /**
- * Serves the files of the interface and blocks everything else: other addresses, and all permissions that a page could
- * request but those for notifications, which say when a run has ended, and for copying text.
+ * Serves the UI's files and blocks all other URLs. Denies every permission except notifications (for the end of a run) and
+ * clipboard writes.
  */
 export function confine(session: Session, files: ReadonlyMap<string, Served>): void {
   session.protocol.handle('app', (request) => {
@@ -24,14 +24,14 @@ export function confine(session: Session, files: ReadonlyMap<string, Served>): v
   });
   session.webRequest.onBeforeRequest(({ url }, decide) => {
     decide({
-      cancel: !url.startsWith(page) && !url.startsWith(ownBlob) && !url.startsWith('data:') && !url.startsWith('devtools:'),
+      cancel: !url.startsWith(page) && !url.startsWith(ownBlobPrefix) && !url.startsWith('data:') && !url.startsWith('devtools:'),
     });
   });
-  session.setPermissionRequestHandler((_contents, permission, decide) => decide(allowed.has(permission)));
-  session.setPermissionCheckHandler((_contents, permission) => allowed.has(permission));
+  session.setPermissionRequestHandler((_contents, permission, decide) => decide(allowedPermissions.has(permission)));
+  session.setPermissionCheckHandler((_contents, permission) => allowedPermissions.has(permission));
   session.setDevicePermissionHandler(() => false);
   // Only files that the page itself created can be saved, to a place that the operator chooses.
   session.on('will-download', (event, item) => {
-    if (!item.getURL().startsWith(ownBlob)) event.preventDefault();
+    if (!item.getURL().startsWith(ownBlobPrefix)) event.preventDefault();
   });
 }

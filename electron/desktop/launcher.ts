@@ -1,4 +1,4 @@
-// `barque-desktop` of the npm package, and `npm start`: opens the window if there are a screen and Electron, else runs `barque web`.
+// `barque-desktop` of the npm package, and `npm start`: opens the desktop UI if a display and Electron exist, else runs `barque web`.
 // It runs in Node.js, from dist/.
 import { spawn } from 'node:child_process';
 import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
 import { languageOf } from '../cli/language.ts';
 
-const words = {
+const messages = {
   en: {
     noScreen: 'There is no screen here.',
     root: 'Electron has no sandbox as root. To open the window without one, add --no-sandbox.',
@@ -23,9 +23,9 @@ const words = {
 }[languageOf(undefined, process.env)];
 
 const { env, platform } = process;
-const given = process.argv.slice(2);
+const cliArgs = process.argv.slice(2);
 
-/** The program of the Electron runtime. The npm package `electron` downloads it when it is first asked. */
+/** Finds the Electron binary. The npm package `electron` downloads it on first use. */
 function findElectron(): string | undefined {
   const folder = env['ELECTRON_OVERRIDE_DIST_PATH'];
   const name =
@@ -40,38 +40,38 @@ function findElectron(): string | undefined {
 
 type Command = readonly [program: string, ...args: string[]];
 
-function web(reason?: string): Command {
-  if (reason !== undefined) process.stderr.write(`${reason} ${words.web}\n`);
-  const options = given.filter((word) => word !== '--web' && word !== '--no-sandbox');
+function webCommand(reason?: string): Command {
+  if (reason !== undefined) process.stderr.write(`${reason} ${messages.web}\n`);
+  const options = cliArgs.filter((arg) => arg !== '--web' && arg !== '--no-sandbox');
   return [process.execPath, join(import.meta.dirname, 'barque.mjs'), 'web', ...options];
 }
 
-function desktop(electron: string): Command {
+function desktopCommand(electron: string): Command {
   const application = dirname(import.meta.dirname);
   const runtime = dirname(electron);
   if (platform !== 'linux' || existsSync(join(runtime, 'resources', 'default_app.asar')))
-    return [electron, application, ...given];
-  // Without its default application, a runtime starts only resources/app beside its program: give it a temporary folder like that.
+    return [electron, application, ...cliArgs];
+  // Without its default app, Electron only starts resources/app next to its binary, so build that layout in a temporary folder.
   const folder = mkdtempSync(join(tmpdir(), 'barque-desktop-'));
   process.on('exit', () => rmSync(folder, { recursive: true, force: true }));
   for (const name of readdirSync(runtime).filter((one) => one !== 'resources'))
     (name === basename(electron) ? copyFileSync : symlinkSync)(join(runtime, name), join(folder, name));
   mkdirSync(join(folder, 'resources'));
   symlinkSync(application, join(folder, 'resources', 'app'));
-  return [join(folder, basename(electron)), ...given];
+  return [join(folder, basename(electron)), ...cliArgs];
 }
 
-function command(): Command {
-  if (given.includes('--web')) return web();
-  if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) return web(words.noScreen);
-  if (platform === 'linux' && process.getuid?.() === 0 && !given.includes('--no-sandbox')) return web(words.root);
+function chooseCommand(): Command {
+  if (cliArgs.includes('--web')) return webCommand();
+  if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) return webCommand(messages.noScreen);
+  if (platform === 'linux' && process.getuid?.() === 0 && !cliArgs.includes('--no-sandbox')) return webCommand(messages.root);
   const electron = findElectron();
-  return electron === undefined ? web(words.noElectron) : desktop(electron);
+  return electron === undefined ? webCommand(messages.noElectron) : desktopCommand(electron);
 }
 
-const [program, ...args] = command();
+const [program, ...args] = chooseCommand();
 const child = spawn(program, args, { stdio: 'inherit' });
-// Ctrl+C also reaches the child process, which reports its end
+// Ctrl+C also reaches the child process, whose exit ends this one
 process.on('SIGINT', () => undefined).on('SIGTERM', () => child.kill('SIGTERM'));
 child.on('exit', (code) => {
   process.exitCode = code ?? 1;

@@ -3,13 +3,13 @@ import { language, words } from './words.ts';
 
 /** The application's menu, with only the usual entries of the operating system. */
 export function setApplicationMenu(): void {
-  const say = words[language()];
+  const msg = words[language()];
   const first: MenuItemConstructorOptions[] = process.platform === 'darwin' ? [{ role: 'appMenu' }] : [];
   const template: MenuItemConstructorOptions[] = [
     ...first,
-    { label: say.edit, role: 'editMenu' },
+    { label: msg.edit, role: 'editMenu' },
     {
-      label: say.view,
+      label: msg.view,
       submenu: [
         { role: 'reload' },
         { type: 'separator' },
@@ -21,7 +21,7 @@ export function setApplicationMenu(): void {
         ...(app.isPackaged ? [] : [{ role: 'toggleDevTools' } satisfies MenuItemConstructorOptions]),
       ],
     },
-    { label: say.window, role: 'windowMenu' },
+    { label: msg.window, role: 'windowMenu' },
   ];
   Menu.setApplicationMenu(Menu.buildFromTemplate(template));
 }

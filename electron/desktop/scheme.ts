@@ -1,6 +1,6 @@
 import { protocol } from 'electron';
 
-/** The origin of the interface: its own URL scheme, with neither a server nor the file system behind it. */
+/** The origin of the UI: its own URL scheme, with neither a server nor the file system behind it. */
 export const origin = 'app://barque';
 export const page = `${origin}/`;
 

@@ -1,34 +1,34 @@
 import { safeStorage } from 'electron';
 
 /** Encrypts keys with the operating system's keyring, asynchronously because a keyring may ask the user. */
-interface Keeping {
+interface Keyring {
   readonly available: () => Promise<boolean>;
   readonly protect: (bytes: string) => Promise<Buffer>;
-  readonly recover: (kept: Buffer) => Promise<string>;
+  readonly recover: (encrypted: Buffer) => Promise<string>;
 }
 
 /** The blocking functions of older Electron versions. */
-interface Blocking {
+interface SyncSafeStorage {
   readonly isEncryptionAvailable: () => boolean;
   readonly encryptString: (bytes: string) => Buffer;
-  readonly decryptString: (kept: Buffer) => string;
+  readonly decryptString: (encrypted: Buffer) => string;
 }
 
-const blocking = (storage: Blocking): Keeping => ({
+const wrapSyncStorage = (storage: SyncSafeStorage): Keyring => ({
   available: () => new Promise((resolve) => resolve(storage.isEncryptionAvailable())),
   protect: (bytes) => new Promise((resolve) => resolve(storage.encryptString(bytes))),
-  recover: (kept) => new Promise((resolve) => resolve(storage.decryptString(kept))),
+  recover: (encrypted) => new Promise((resolve) => resolve(storage.decryptString(encrypted))),
 });
 
 /** Supports an older Electron than the one that is shipped; the newer version can decrypt keys from either. */
-const keeping: Keeping =
+const keyring: Keyring =
   'encryptStringAsync' in safeStorage
     ? {
         available: () => safeStorage.isAsyncEncryptionAvailable(),
         protect: (bytes) => safeStorage.encryptStringAsync(bytes),
-        recover: async (kept) => (await safeStorage.decryptStringAsync(kept)).result,
+        recover: async (encrypted) => (await safeStorage.decryptStringAsync(encrypted)).result,
       }
-    : blocking(safeStorage);
+    : wrapSyncStorage(safeStorage);
 
 /**
  * The name of the operating system's keyring, or undefined if it has none that is secure. On Linux without a secret service
@@ -36,17 +36,17 @@ const keeping: Keeping =
  */
 export async function systemKeeper(): Promise<string | undefined> {
   // a system without a secret service may throw instead of answering "no"
-  if (!(await keeping.available().catch(() => false))) return undefined;
+  if (!(await keyring.available().catch(() => false))) return undefined;
   if (process.platform !== 'linux') return process.platform === 'darwin' ? 'keychain' : 'dpapi';
   const backend = safeStorage.getSelectedStorageBackend();
   return backend === 'basic_text' || backend === 'unknown' ? undefined : 'secret-service';
 }
 
 /** Encrypts a key, or decrypts one that was encrypted here; undefined if that fails. Input and output are in base64. */
-export async function keep(how: 'protect' | 'recover', bytes: string): Promise<string | undefined> {
+export async function keep(action: 'protect' | 'recover', bytes: string): Promise<string | undefined> {
   try {
-    if (how === 'protect') return (await keeping.protect(bytes)).toString('base64');
-    return await keeping.recover(Buffer.from(bytes, 'base64'));
+    if (action === 'protect') return (await keyring.protect(bytes)).toString('base64');
+    return await keyring.recover(Buffer.from(bytes, 'base64'));
   } catch {
     return undefined;
   }

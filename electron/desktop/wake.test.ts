@@ -2,40 +2,40 @@ import { describe, expect, it } from 'vitest';
 import { keepingAwake } from './wake.ts';
 
 /** A blocker that records its active blocks. */
-function blocker() {
-  const held = new Set<number>();
+function fakeBlocker() {
+  const active = new Set<number>();
   let next = 0;
   return {
-    held,
+    active,
     start: () => {
-      held.add(next);
+      active.add(next);
       return next++;
     },
-    stop: (id: number) => held.delete(id),
+    stop: (id: number) => active.delete(id),
   };
 }
 
-describe('the computer is kept awake', () => {
-  it('during a run, with one block, and no longer', () => {
-    const power = blocker();
-    const busy = keepingAwake(power);
-    expect(power.held.size).toBe(0);
-    busy(true);
-    busy(true);
-    expect(power.held.size).toBe(1);
-    busy(false);
-    expect(power.held.size).toBe(0);
+describe('the suspend blocker', () => {
+  it('holds a single block during a run and releases it afterwards', () => {
+    const power = fakeBlocker();
+    const setBusy = keepingAwake(power);
+    expect(power.active.size).toBe(0);
+    setBusy(true);
+    setBusy(true);
+    expect(power.active.size).toBe(1);
+    setBusy(false);
+    expect(power.active.size).toBe(0);
   });
 
-  it('for each run again, also if the id of a block is 0', () => {
-    const power = blocker();
-    const busy = keepingAwake(power);
+  it("blocks again for each run, even if a block's id is 0", () => {
+    const power = fakeBlocker();
+    const setBusy = keepingAwake(power);
     for (const round of [0, 1]) {
-      busy(true);
-      expect([...power.held]).toEqual([round]);
-      busy(false);
+      setBusy(true);
+      expect([...power.active]).toEqual([round]);
+      setBusy(false);
     }
-    busy(false);
-    expect(power.held.size).toBe(0);
+    setBusy(false);
+    expect(power.active.size).toBe(0);
   });
 });

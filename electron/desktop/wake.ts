@@ -6,12 +6,12 @@ export interface Blocker {
 
 /** Keeps the computer awake while something is running. */
 export function keepingAwake(blocker: Blocker): (busy: boolean) => void {
-  let held: number | undefined;
+  let blockId: number | undefined;
   return (busy) => {
-    if (busy) held ??= blocker.start('prevent-app-suspension');
-    else if (held !== undefined) {
-      blocker.stop(held);
-      held = undefined;
+    if (busy) blockId ??= blocker.start('prevent-app-suspension');
+    else if (blockId !== undefined) {
+      blocker.stop(blockId);
+      blockId = undefined;
     }
   };
 }

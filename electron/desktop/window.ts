@@ -24,10 +24,10 @@ export function openWindow(preload: string): BrowserWindow {
     },
   });
   window.once('ready-to-show', () => window.show());
-  // the engine goes on in its own process, and the page finds it again
+  // the engine continues in its own process, and the reloaded page reconnects to it
   window.webContents.on('render-process-gone', (_event, { reason }) => {
     if (reason === 'clean-exit' || reason === 'launch-failed') return;
-    // not within the event, which some versions of Electron do not survive
+    // deferred, because some Electron versions crash on a reload inside this event
     setImmediate(() => window.isDestroyed() || window.webContents.reload());
   });
   return window;

@@ -2,7 +2,7 @@ import { spawnSync } from 'node:child_process';
 import { expect, it } from 'vitest';
 import { heapFlag } from './heap.ts';
 
-it('the flag is known to this version of V8, which only warns about unknown ones', () => {
+it('V8 recognises the heap flag (an unknown flag would only cause a warning)', () => {
   const { status, stderr } = spawnSync(process.execPath, [heapFlag, '-e', ''], { encoding: 'utf8' });
   expect([status, stderr]).toEqual([0, '']);
 });

@@ -1,13 +1,13 @@
 import { setFlagsFromString } from 'node:v8';
 
 /**
- * In percent of the memory that is left after a collection. V8 itself chooses between 10 and 300, depending on the cost of
+ * Heap growth, in percent of the live memory after a collection. By default V8 chooses 10 to 300, depending on the cost of
  * earlier collections.
  */
-const growth = 300;
+const growthPercent = 300;
 
 /** The flag that `letHeapGrow` sets. */
-export const heapFlag = `--heap-growing-percent=${growth}`;
+export const heapFlag = `--heap-growing-percent=${growthPercent}`;
 
 /**
  * Lets the heap grow further before a full garbage collection; called at the start of programs that send much data. Each SSH

@@ -5,7 +5,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 import { programFile, programFolder, useFilesWithin } from './program-files.ts';
 
-test('the files of a program are beside its modules, or within the program', async () => {
+test('reads program files from next to the modules, or from inside the single executable', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'barque-program-'));
   try {
     await writeFile(join(folder, 'a b%.txt'), 'beside');

@@ -1,14 +1,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 
-/** Reads the files that a program is delivered with. A path starts at the module that asks (`import.meta.url`). */
+/** Reads the files shipped with the program. A path is relative to the calling module (`import.meta.url`). */
 interface ProgramFiles {
   readonly file: (path: string, module: string) => Buffer;
   /** The files directly in a folder, by name. */
   readonly folder: (path: string, module: string) => ReadonlyMap<string, Buffer>;
 }
 
-/** They are beside the modules, and `npm run build` copies them beside the bundled program. */
-const beside: ProgramFiles = {
+/** The default: the files are next to the modules, and `npm run build` copies them next to the bundled program. */
+const filesOnDisk: ProgramFiles = {
   file: (path, module) => readFileSync(new URL(path, module)),
   folder: (path, module) => {
     const folder = new URL(`${path}/`, module);
@@ -17,17 +17,17 @@ const beside: ProgramFiles = {
   },
 };
 
-let files = beside;
+let files = filesOnDisk;
 export const programFile: ProgramFiles['file'] = (path, module) => files.file(path, module);
 export const programFolder: ProgramFiles['folder'] = (path, module) => files.folder(path, module);
 
-/** For a program that is a single file and has these files within. They are named by their paths beside the bundled program. */
+/** Switches to the files embedded in the single executable. Their names are paths relative to the bundled program. */
 export function useFilesWithin(names: readonly string[], read: (name: string) => Buffer): void {
   files = {
     file: read,
     folder: (path) => {
-      const within = names.filter((name) => name.startsWith(`${path}/`));
-      return new Map(within.map((name) => [name.slice(path.length + 1), read(name)]));
+      const folderNames = names.filter((name) => name.startsWith(`${path}/`));
+      return new Map(folderNames.map((name) => [name.slice(path.length + 1), read(name)]));
     },
   };
 }

@@ -15,21 +15,27 @@ export interface Guard {
   readonly mayConnect: (request: IncomingMessage) => boolean;
 }
 
-/** `name`: of the address with the token. */
+/** @param name the host name in the URL that carries the token */
 export function guardOf(name: string, port: number, token: string): Guard {
   const hosts = [name, '127.0.0.1', 'localhost'].map((host) => `${host}:${port}`);
   const origins = hosts.map((host) => `http://${host}`);
-  const meant = ({ headers }: IncomingMessage) => hosts.includes(headers.host ?? '');
+  const isOwnHost = ({ headers }: IncomingMessage) => hosts.includes(headers.host ?? '');
   return {
-    mayAsk: (request) => meant(request) && (request.headers.origin === undefined || origins.includes(request.headers.origin)),
+    mayAsk: (request) => isOwnHost(request) && (request.headers.origin === undefined || origins.includes(request.headers.origin)),
     mayConnect: (request) => {
       const { origin, host = '', 'sec-websocket-protocol': offered = '' } = request.headers;
       const [first, second = '', ...more] = offered.split(',').map((word) => word.trim());
-      return meant(request) && origin === `http://${host}` && first === subprotocol && more.length === 0 && same(second, token);
+      return (
+        isOwnHost(request) &&
+        origin === `http://${host}` &&
+        first === subprotocol &&
+        more.length === 0 &&
+        constantTimeEqual(second, token)
+      );
     },
   };
 }
 
 /** Compares in constant time, so that the time reveals nothing about the token. */
-const same = (a: string, b: string): boolean => timingSafeEqual(digest(a), digest(b));
+const constantTimeEqual = (a: string, b: string): boolean => timingSafeEqual(digest(a), digest(b));
 const digest = (text: string): Buffer => createHash('sha256').update(text).digest();

@@ -8,8 +8,11 @@ import { foldersOf } from '../engine/api/folders.ts';
 import { makeDirectory, writeDurably } from '../engine/util/durable-file.ts';
 import { serveWeb, type WebOptions } from './server.ts';
 
-/** The program that opens a page in the operator's browser; undefined without a screen. */
-function opener(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): readonly [string, ...string[]] | undefined {
+/** The program that opens a page in the operator's browser; undefined without a display. */
+function findBrowserOpener(
+  environment: NodeJS.ProcessEnv,
+  platform: NodeJS.Platform,
+): readonly [string, ...string[]] | undefined {
   if (platform === 'darwin') return ['open'];
   if (platform === 'win32') return ['explorer'];
   return environment['DISPLAY'] || environment['WAYLAND_DISPLAY'] ? ['xdg-open'] : undefined;
@@ -20,9 +23,9 @@ function opener(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform): read
  * browser gets a file that only its owner can read and that redirects to the address. Returns a function that removes the file.
  */
 async function openBrowser(address: string, folder: string, environment: NodeJS.ProcessEnv): Promise<() => Promise<void>> {
-  const how = opener(environment, process.platform);
-  if (how === undefined) return () => Promise.resolve();
-  const [program, ...args] = how;
+  const opener = findBrowserOpener(environment, process.platform);
+  if (opener === undefined) return () => Promise.resolve();
+  const [program, ...args] = opener;
   const page = join(folder, `open-${randomBytes(8).toString('hex')}.html`);
   await makeDirectory(folder);
   const html = `<!doctype html><meta charset="utf-8"><meta http-equiv="refresh" content="0;url=${address}"><title>Barque</title>\n`;
@@ -45,7 +48,7 @@ export interface WebApplication {
   readonly close: () => Promise<void>;
 }
 
-/** Starts an engine and serves the interface for it. @throws the error of listening on the port */
+/** Starts an engine and serves its UI. @throws the error of listening on the port */
 export async function launchWeb({ version, ...options }: WebOptions & { readonly version: string }): Promise<WebApplication> {
   const folders = foldersOf(process.env);
   const engine = openEngine({ ...folders, host: 'web', version });
@@ -53,22 +56,22 @@ export async function launchWeb({ version, ...options }: WebOptions & { readonly
     await engine.close();
     throw error;
   });
-  // the terminal of an SSH session hangs up when the connection breaks: a run goes on, and the next tunnel leads to it
-  const hangUp = () => {
-    const end = () => process.emit('SIGTERM');
-    if (!engine.busy()) end();
-    else engine.onBusy((busy) => busy || end());
+  // a broken SSH session sends SIGHUP: let an active run finish, so that the operator can reconnect through a new tunnel
+  const onHangUp = () => {
+    const terminate = () => process.emit('SIGTERM');
+    if (!engine.busy()) terminate();
+    else engine.onBusy((busy) => busy || terminate());
   };
-  process.on('SIGHUP', hangUp);
-  let tidy: Awaited<ReturnType<typeof openBrowser>> | undefined;
+  process.on('SIGHUP', onHangUp);
+  let removeRedirectFile: Awaited<ReturnType<typeof openBrowser>> | undefined;
   return {
     address: host.address,
     openBrowser: async () => {
-      tidy = await openBrowser(host.address, folders.home, process.env);
+      removeRedirectFile = await openBrowser(host.address, folders.home, process.env);
     },
     close: async () => {
-      process.off('SIGHUP', hangUp);
-      await tidy?.();
+      process.off('SIGHUP', onHangUp);
+      await removeRedirectFile?.();
       await engine.close();
       await host.close();
     },

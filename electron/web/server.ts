@@ -9,7 +9,7 @@ import { contentPolicy, rendererFiles, type Served } from '../engine/api/rendere
 import { type Guard, guardOf, subprotocol } from './guard.ts';
 
 export interface WebOptions {
-  /** The files of the built interface, by their names. */
+  /** The files of the built UI, by their names. */
   readonly face: ReadonlyMap<string, Buffer>;
   /** 0 chooses any free port. */
   readonly port: number;
@@ -24,13 +24,13 @@ export interface WebHost {
 }
 
 /** The largest message in bytes: enough for a draft with 2,000 nodes. */
-const longestMessage = 16 * 1024 * 1024;
+const maxMessageBytes = 16 * 1024 * 1024;
 /** The largest number of connections; one operator may have several tabs. */
-const mostConnections = 64;
+const maxConnections = 64;
 
-const beatMs = 30_000;
+const pingIntervalMs = 30_000;
 
-/** Serves the interface on 127.0.0.1 only, and connects it to the engine for whoever has the token. */
+/** Serves the UI on 127.0.0.1 only, and connects it to the engine for whoever has the token. */
 export async function serveWeb(api: EngineApi<AbortSignal>, options: WebOptions): Promise<WebHost> {
   const files = rendererFiles(options.face);
   const token = randomBytes(32).toString('base64url');
@@ -38,38 +38,38 @@ export async function serveWeb(api: EngineApi<AbortSignal>, options: WebOptions)
   await new Promise<void>((resolve, reject) => {
     server.once('error', reject).listen({ host: '127.0.0.1', port: options.port, exclusive: true }, resolve);
   });
-  const { port } = addressOf(server.address());
-  // Whoever had a fixed port before may have left a service worker for its address, which would get the token. Browsers find every name
-  // below localhost on their own machine.
+  const { port } = requireTcpAddress(server.address());
+  // A previous user of a fixed port may have left a service worker on its origin, which would receive the token. So use a random
+  // name: browsers resolve every name under .localhost to loopback.
   const name = options.port === 0 ? '127.0.0.1' : `barque-${randomBytes(8).toString('hex')}.localhost`;
   const guard = guardOf(name, port, token);
   const sockets = new WebSocketServer({
     noServer: true,
-    maxPayload: longestMessage,
+    maxPayload: maxMessageBytes,
     perMessageDeflate: false,
     handleProtocols: () => subprotocol,
   });
-  server.on('request', (request, response) => answer(request, response, files, guard, port));
+  server.on('request', (request, response) => handleRequest(request, response, files, guard, port));
   server.on('upgrade', (request, socket, head) => {
-    // from here on nobody else listens for errors, and one without a listener would end this process
+    // the HTTP server no longer handles this socket's errors, and an unhandled one would crash the process
     socket.on('error', () => socket.destroy());
-    if (request.url !== '/engine' || !guard.mayConnect(request) || sockets.clients.size >= mostConnections) {
+    if (request.url !== '/engine' || !guard.mayConnect(request) || sockets.clients.size >= maxConnections) {
       socket.end('HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: 0\r\n\r\n');
-      // its end is only noticed while it is read
+      // the peer's close is only noticed while the socket is read
       socket.resume();
       return;
     }
-    sockets.handleUpgrade(request, socket, head, (opened) => serve(api, portOf(opened)));
+    sockets.handleUpgrade(request, socket, head, (webSocket) => serve(api, adaptWebSocket(webSocket)));
   });
-  // a firewall on the way of an SSH tunnel forgets connections without traffic
-  const beat = setInterval(() => {
+  // keepalive: firewalls along an SSH tunnel drop idle connections
+  const pingTimer = setInterval(() => {
     for (const client of sockets.clients) client.ping();
-  }, beatMs);
+  }, pingIntervalMs);
   return {
     port,
     address: `http://${name}:${port}/#${token}`,
     close: async () => {
-      clearInterval(beat);
+      clearInterval(pingTimer);
       for (const client of sockets.clients) client.terminate();
       sockets.close();
       server.closeAllConnections();
@@ -78,24 +78,24 @@ export async function serveWeb(api: EngineApi<AbortSignal>, options: WebOptions)
   };
 }
 
-function addressOf(address: string | AddressInfo | null): AddressInfo {
+function requireTcpAddress(address: string | AddressInfo | null): AddressInfo {
   if (address === null || typeof address === 'string') throw new Error('a TCP server has a TCP address');
   return address;
 }
 
-const portOf = (socket: WebSocket) =>
+const adaptWebSocket = (socket: WebSocket) =>
   jsonPort({
     send: (text) => socket.send(text),
-    onText: (take) =>
+    onText: (listener) =>
       void socket.on('message', (data, isBinary) => {
         if (isBinary || !Buffer.isBuffer(data)) socket.close();
-        else take(data.toString('utf8'));
+        else listener(data.toString('utf8'));
       }),
-    onClose: (ended) => void socket.on('close', ended).on('error', () => socket.terminate()),
+    onClose: (listener) => void socket.on('close', listener).on('error', () => socket.terminate()),
     close: () => socket.close(),
   });
 
-function answer(
+function handleRequest(
   request: IncomingMessage,
   response: ServerResponse,
   files: ReadonlyMap<string, Served>,
@@ -117,7 +117,7 @@ function answer(
     return;
   }
   response.writeHead(200, {
-    ...headers(port),
+    ...securityHeaders(port),
     'Content-Type': file.type,
     'Content-Length': file.content.length,
     'Cache-Control': file.lasting ? 'private, max-age=31536000, immutable' : 'no-store',
@@ -125,7 +125,7 @@ function answer(
   response.end(request.method === 'HEAD' ? undefined : file.content);
 }
 
-const headers = (port: number) => ({
+const securityHeaders = (port: number) => ({
   'Content-Security-Policy': contentPolicy(`'self' ws://127.0.0.1:${port} ws://localhost:${port} ws://*.localhost:${port}`),
   'Cross-Origin-Opener-Policy': 'same-origin',
   'Cross-Origin-Resource-Policy': 'same-origin',

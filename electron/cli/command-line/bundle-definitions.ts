@@ -4,11 +4,11 @@ import type { CommandDefinition } from './definition.ts';
 import { options } from './options.ts';
 
 const bundle: CommandDefinition['operand'] = { name: { en: 'BUNDLE', zh: '离线包' }, completes: 'file' };
-const whatBundle: Words = {
+const bundleHelp: Words = {
   en: 'BUNDLE is a directory, a .barque file, or the first part of one (.001).',
   zh: '离线包可以是目录、.barque 文件或其第一个分卷（.001）。',
 };
-const anotherFile = {
+const extraFileOption = {
   ...options.chart,
   name: 'file',
   about: { en: 'another file; may be repeated', zh: '额外的文件；可重复指定' },
@@ -31,7 +31,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     about: { en: 'download everything a cluster needs and write it into one file', zh: '下载全部内容并写入一个文件' },
     options: [
       ...(['for', 'kubernetes', 'from', 'network', 'arch', 'registry', 'add-on', 'image', 'chart', 'alone'] as const),
-      anotherFile,
+      extraFileOption,
       ...([
         'os',
         'package',
@@ -63,7 +63,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     options: [],
     json: ['bundle'],
     examples: ['bundle inspect site.barque', 'bundle inspect site.barque --json'],
-    more: whatBundle,
+    more: bundleHelp,
   }),
   define('verify', {
     about: {
@@ -74,7 +74,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     options: ['programs'],
     json: ['progress', 'verified'],
     examples: ['bundle verify site.barque', 'bundle verify site.barque.001 --programs'],
-    more: whatBundle,
+    more: bundleHelp,
   }),
   define('pack', {
     about: { en: 'write a directory or a split bundle as one file, or as parts', zh: '将目录或分卷的离线包写成一个文件，或分卷' },
@@ -83,7 +83,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     options: ['out', 'split'],
     json: ['progress', 'written'],
     examples: ['bundle pack ./bundle -o site.barque', 'bundle pack site.barque.001 -o site.barque'],
-    more: whatBundle,
+    more: bundleHelp,
   }),
   define('split', {
     about: {
@@ -95,7 +95,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     json: ['progress', 'written'],
     required: ['size'],
     examples: ['bundle split site.barque --size 4000M', 'bundle split site.barque --size 600M -o /media/cd/site.barque'],
-    more: whatBundle,
+    more: bundleHelp,
   }),
   define('delta', {
     about: {
@@ -110,7 +110,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
       'bundle delta new.barque --base old.barque -o new.delta',
       'bundle delta new.barque --base old.barque -o new.delta --split 600M',
     ],
-    more: whatBundle,
+    more: bundleHelp,
   }),
   define('join', {
     about: { en: 'write the whole bundle from a delta and its base', zh: '用增量包和旧离线包合成完整的离线包' },
@@ -138,7 +138,7 @@ export const bundleDefinitions: readonly CommandDefinition[] = [
     required: ['key'],
     options: ['key'],
     examples: ['bundle sign site.barque --key ours.key', 'bundle sign ./bundle --key ours.key'],
-    more: whatBundle,
+    more: bundleHelp,
   }),
   define('trust', {
     about: { en: 'trust bundles that were signed with this key', zh: '信任该密钥签名的离线包' },

@@ -10,50 +10,50 @@ import { readCommandLine, WrongCall } from './program.ts';
 
 const languages = ['en', 'zh'] as const;
 
-/** What a call prints, or why it is refused. */
-function said(language: (typeof languages)[number], ...argv: string[]): string {
+/** Returns the output of an invocation, or its usage error. */
+function outputFor(language: (typeof languages)[number], ...argv: string[]): string {
   try {
-    const asked = readCommandLine(argv, language);
-    return 'prints' in asked ? asked.prints : `(${asked.definition.words} is run)\n`;
+    const parsed = readCommandLine(argv, language);
+    return 'prints' in parsed ? parsed.prints : `(${parsed.definition.words} is run)\n`;
   } catch (error) {
     if (!(error instanceof WrongCall)) throw error;
     return `${error.message}\n${error.usage}`;
   }
 }
 
-describe('the help', () => {
+describe('help', () => {
   test.each(languages)('is complete for every command, in %s', async (language) => {
     const calls = [[], ...groups.map(({ word }) => [word]), ...definitions.map(({ words }) => words.split(' '))];
-    const all = calls.map((words) => `$ barque ${[...words, '--help'].join(' ')}\n${said(language, ...words, '--help')}`);
+    const all = calls.map((words) => `$ barque ${[...words, '--help'].join(' ')}\n${outputFor(language, ...words, '--help')}`);
     await expect(all.join('\n')).toMatchFileSnapshot(`golden/help.${language}.golden`);
   });
 
   test('lists the options of a command, and is shown by --help, -h and help', () => {
-    const help = said('en', 'apply', '--help');
-    expect(said('en', 'apply', '-h')).toBe(help);
-    expect(said('en', 'help', 'apply')).toBe(help);
+    const help = outputFor('en', 'apply', '--help');
+    expect(outputFor('en', 'apply', '-h')).toBe(help);
+    expect(outputFor('en', 'help', 'apply')).toBe(help);
     for (const one of ['-b, --bundle <BUNDLE>', '--allow-unsigned', 'barque apply -f cluster.yaml']) expect(help).toContain(one);
     expect(help).not.toContain('--user');
   });
 
   test('explains every exit code', () => {
-    for (const code of Object.values(exit)) expect(said('en', '--help')).toMatch(new RegExp(`\\b${code} `));
+    for (const code of Object.values(exit)) expect(outputFor('en', '--help')).toMatch(new RegExp(`\\b${code} `));
   });
 
   test('has two valid examples for every command', () => {
     for (const { words, examples } of definitions)
       for (const example of examples) {
         const [call = ''] = example.split(' >');
-        expect(said('en', ...call.trim().split(' '))).toBe(`(${words} is run)\n`);
+        expect(outputFor('en', ...call.trim().split(' '))).toBe(`(${words} is run)\n`);
       }
   });
 });
 
-test('docs/json.md matches the schemas of the lines', async () => {
+test('docs/json.md matches the schemas of the JSON output', async () => {
   await expect(jsonReference(definitions)).toMatchFileSnapshot('../../../docs/json.md');
 });
 
-test.each(languages)('errors for wrong calls, in %s', async (language) => {
+test.each(languages)('prints usage errors for invalid invocations, in %s', async (language) => {
   const calls = [
     'aply',
     'help aply',
@@ -77,20 +77,20 @@ test.each(languages)('errors for wrong calls, in %s', async (language) => {
     'bundle sign site.barque',
     'spec check one.yaml two.yaml',
   ];
-  const all = calls.map((call) => `$ barque ${call}\n${said(language, ...call.split(' '))}`);
+  const all = calls.map((call) => `$ barque ${call}\n${outputFor(language, ...call.split(' '))}`);
   await expect(all.join('\n')).toMatchFileSnapshot(`golden/errors.${language}.golden`);
 });
 
-describe('the arguments', () => {
-  test('have no value for an option that is not given: it would replace what an inventory says', () => {
-    const asked = readCommandLine(['bundle', 'build', '--for', 'site.json', '-o', 'site.barque'], 'en');
-    expect('given' in asked && asked.given.values).toEqual({ for: 'site.json', out: 'site.barque' });
+describe('parsed arguments', () => {
+  test('omit an option that is not passed, so that it cannot override the inventory', () => {
+    const parsed = readCommandLine(['bundle', 'build', '--for', 'site.json', '-o', 'site.barque'], 'en');
+    expect('given' in parsed && parsed.given.values).toEqual({ for: 'site.json', out: 'site.barque' });
   });
 
-  test('are the same wherever the options are', () => {
-    const wanted = { operand: 'a.yaml', json: true };
-    expect(given('--json', 'spec', 'check', 'a.yaml')).toMatchObject(wanted);
-    expect(given('spec', '--json', 'check', 'a.yaml', '--lang=zh')).toMatchObject(wanted);
+  test('do not depend on the position of the options', () => {
+    const expected = { operand: 'a.yaml', json: true };
+    expect(given('--json', 'spec', 'check', 'a.yaml')).toMatchObject(expected);
+    expect(given('spec', '--json', 'check', 'a.yaml', '--lang=zh')).toMatchObject(expected);
     expect(given('-w', 'dir', 'status')).toMatchObject({ workspace: 'dir' });
   });
 
@@ -101,7 +101,7 @@ describe('the arguments', () => {
     expect(given('resume', '-w', 'c', '--skip', 'helm/m1', '--skip', 'helm/m2').skip).toEqual(['helm/m1', 'helm/m2']);
   });
 
-  test('have no option that the command only tolerates', () => {
+  test('omit legacy options that the command ignores', () => {
     expect(given('vault', 'status', '-w', 'dir', '--yes', '--local', 'm1')).toEqual(given('vault', 'status', '-w', 'dir'));
   });
 
@@ -109,11 +109,11 @@ describe('the arguments', () => {
     ['bundle pack a -o b --size 4G', { split: '4G' }],
     ['bundle pack a -o b --size 1G --split 4G', { split: '4G' }],
     ['bundle split a --split 4G', { size: '4G' }],
-  ])('have the size of parts under either name: %s', (call, values) => {
+  ])('accept --size and --split as aliases: %s', (call, values) => {
     expect(readCommandLine(call.split(' '), 'en')).toMatchObject({ given: { values, ignored: [] } });
   });
 
-  test('are undefined if they are not given, so that commands set the defaults', () => {
+  test('are undefined unless passed, so that commands set the defaults', () => {
     const values = Object.values(given('spec', 'example')).filter(
       (value) => value !== undefined && value !== false && String(value) !== '',
     );
@@ -155,7 +155,7 @@ describe('completion', () => {
     [['apply', '--us'], []],
     [['completion', 'z'], ['zsh']],
     [['--lang', 'en', 'certs', 're'], ['renew']],
-  ])('in bash offers the right words after %j', (words, offered) => {
+  ])('offers the right completions in bash after %j', (words, offered) => {
     const script = `${completionScript('bash', definitions, 'en')}
 COMP_WORDS=("barque" "$@"); COMP_CWORD=$#
 _barque

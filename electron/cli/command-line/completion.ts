@@ -6,92 +6,95 @@ import { programWords } from './program-words.ts';
 export const shells = ['bash', 'zsh', 'powershell'] as const;
 export type Shell = (typeof shells)[number];
 
-/** A word that can follow, with its description. */
+/** A completion candidate, with its description. */
 interface Choice {
   readonly word: string;
   readonly about: Words;
 }
 
-/** What can follow after some words of a command line. */
-interface Place {
+/** The completions that are valid after a command prefix. */
+interface CompletionContext {
   /** `certs renew`; empty right after `barque`. */
   readonly words: string;
   readonly choices: readonly Choice[];
-  /** What the operand is: a path, or something that cannot be completed. */
+  /** The kind of path that the operand is; undefined if it cannot be completed. */
   readonly operand: 'file' | 'directory' | undefined;
 }
 
-const flagsOf = (name: string, { short }: OptionDefinition): string[] => [
+const listFlags = (name: string, { short }: OptionDefinition): string[] => [
   ...(short === undefined ? [] : [`-${short}`]),
   `--${name}`,
 ];
-const choicesOf = (name: string, option: OptionDefinition): Choice[] =>
-  flagsOf(name, option).map((word) => ({ word, about: option.about }));
+const listChoices = (name: string, option: OptionDefinition): Choice[] =>
+  listFlags(name, option).map((word) => ({ word, about: option.about }));
 
-const help = choicesOf('help', options.help);
-const helpOfCommand: Choice = { word: 'help', about: { en: programWords.en.helpCommand, zh: programWords.zh.helpCommand } };
+const help = listChoices('help', options.help);
+const helpCommand: Choice = { word: 'help', about: { en: programWords.en.helpCommand, zh: programWords.zh.helpCommand } };
 
-function placesOf(definitions: readonly CommandDefinition[]): Place[] {
-  const alone = definitions.filter(({ words }) => !words.includes(' ')).map(({ words, about }) => ({ word: words, about }));
-  const always = [...help, ...choicesOf('version', options.version), ...choicesOf('lang', options.lang)];
+function buildContexts(definitions: readonly CommandDefinition[]): CompletionContext[] {
+  const topLevel = definitions.filter(({ words }) => !words.includes(' ')).map(({ words, about }) => ({ word: words, about }));
+  const globalOptions = [...help, ...listChoices('version', options.version), ...listChoices('lang', options.lang)];
   return [
-    { words: '', choices: [...alone, ...groups, helpOfCommand, ...always], operand: undefined },
-    ...groups.map(({ word }): Place => {
-      const its = definitions.filter(({ words }) => words.startsWith(`${word} `));
-      const choices = its.map(({ words, about }) => ({ word: words.slice(word.length + 1), about }));
+    { words: '', choices: [...topLevel, ...groups, helpCommand, ...globalOptions], operand: undefined },
+    ...groups.map(({ word }): CompletionContext => {
+      const subcommands = definitions.filter(({ words }) => words.startsWith(`${word} `));
+      const choices = subcommands.map(({ words, about }) => ({ word: words.slice(word.length + 1), about }));
       return { words: word, choices: [...choices, ...help], operand: undefined };
     }),
-    ...definitions.map((definition): Place => {
+    ...definitions.map((definition): CompletionContext => {
       const { words, about, operand } = definition;
       const completes = operand?.completes;
       const fixed = typeof completes === 'object' ? completes.map((word) => ({ word, about })) : [];
       return {
         words,
-        choices: [...fixed, ...optionsOf(definition).flatMap((one) => choicesOf(one.name, one)), ...help],
+        choices: [...fixed, ...optionsOf(definition).flatMap((one) => listChoices(one.name, one)), ...help],
         operand: typeof completes === 'object' ? undefined : completes,
       };
     }),
   ];
 }
 
-/** Options with a value, and what completes it. An option of one name has the same kind of value in every command. */
-const valued = Object.entries<OptionDefinition>(options).flatMap(([name, option]) =>
-  option.value === undefined ? [] : [{ flags: flagsOf(name, option), completes: option.completes }],
+/** The options that take a value, and how it is completed. An option has the same kind of value in every command. */
+const valueOptions = Object.entries<OptionDefinition>(options).flatMap(([name, option]) =>
+  option.value === undefined ? [] : [{ flags: listFlags(name, option), completes: option.completes }],
 );
-const valuedFlags = valued.flatMap(({ flags }) => flags);
+const valueFlags = valueOptions.flatMap(({ flags }) => flags);
 
-/** A script by which a shell completes the commands, options, fixed values and file names of `barque`. */
+/** Generates the shell completion script for the commands, options, fixed values and file names of `barque`. */
 export const completionScript = (shell: Shell, definitions: readonly CommandDefinition[], language: Language): string =>
-  ({ bash, zsh, powershell })[shell](placesOf(definitions), language);
+  ({ bash, zsh, powershell })[shell](buildContexts(definitions), language);
 
-/** A case of a shell's `case` for each option whose value can be completed, and one for all others. */
-const valueCases = (by: Readonly<Record<'file' | 'directory' | 'nothing', string>>, fixed: (words: string) => string): string =>
-  valued
+/** Generates a `case` branch that completes the value of each option that takes one. */
+const valueCases = (
+  completers: Readonly<Record<'file' | 'directory' | 'nothing', string>>,
+  fixed: (words: string) => string,
+): string =>
+  valueOptions
     .map(({ flags, completes = 'nothing' as const }) => {
-      const completed = typeof completes === 'object' ? fixed(completes.join(' ')) : by[completes];
+      const completed = typeof completes === 'object' ? fixed(completes.join(' ')) : completers[completes];
       return `    ${flags.join('|')}) ${completed}; return ;;`;
     })
     .join('\n');
 
-const knownWords = (places: readonly Place[]): string =>
-  places.flatMap(({ words }) => (words === '' ? [] : [`'${words}'`])).join('|');
+const commandPattern = (contexts: readonly CompletionContext[]): string =>
+  contexts.flatMap(({ words }) => (words === '' ? [] : [`'${words}'`])).join('|');
 
-function bash(places: readonly Place[]): string {
-  const cases = places.map(
+function bash(contexts: readonly CompletionContext[]): string {
+  const cases = contexts.map(
     ({ words, choices, operand = '' }) =>
       `    '${words}') choices='${choices.map(({ word }) => word).join(' ')}'; operand='${operand}' ;;`,
   );
-  const complete = (what: string) => `COMPREPLY=($(compgen ${what} -- "$cur"))`;
-  const names = (what: string) => `compopt -o filenames 2>/dev/null; ${complete(what)}`;
+  const complete = (compgenArgs: string) => `COMPREPLY=($(compgen ${compgenArgs} -- "$cur"))`;
+  const names = (compgenArgs: string) => `compopt -o filenames 2>/dev/null; ${complete(compgenArgs)}`;
   return `# bash completion for barque: source this file, or save it as /etc/bash_completion.d/barque
 _barque() {
   local IFS=$' \\t\\n' cur="\${COMP_WORDS[COMP_CWORD]}" command='' choices='' operand='' i
   for ((i = 1; i < COMP_CWORD; i++)); do
     case "\${COMP_WORDS[i]}" in
-      ${valuedFlags.join('|')}) i=$((i + 1)) ;;
+      ${valueFlags.join('|')}) i=$((i + 1)) ;;
       -*) ;;
       *) case "\${command:+$command }\${COMP_WORDS[i]}" in
-        ${knownWords(places)}) command="\${command:+$command }\${COMP_WORDS[i]}" ;;
+        ${commandPattern(contexts)}) command="\${command:+$command }\${COMP_WORDS[i]}" ;;
       esac ;;
     esac
   done
@@ -110,9 +113,9 @@ complete -F _barque barque
 `;
 }
 
-function zsh(places: readonly Place[], language: Language): string {
+function zsh(contexts: readonly CompletionContext[], language: Language): string {
   const quoted = (text: string) => `'${text.replaceAll("'", "'\\''")}'`;
-  const cases = places.map(({ words, choices, operand }) => {
+  const cases = contexts.map(({ words, choices, operand }) => {
     const all = choices.map(({ word, about }) => `      ${quoted(`${word}:${about[language].replaceAll(':', '\\:')}`)}`);
     const files = operand === undefined ? '' : `; operand=${operand}`;
     return `    '${words}') choices=(\n${all.join('\n')}\n    )${files} ;;`;
@@ -127,12 +130,12 @@ ${valueCases({ file: '_files', directory: '_files -/', nothing: ':' }, (words) =
   esac
   for ((i = 2; i < CURRENT; i++)); do
     case "$words[i]" in
-      ${valuedFlags.join('|')}) ((i++)) ;;
+      ${valueFlags.join('|')}) ((i++)) ;;
       -*) ;;
       *)
         longer="\${command:+$command }$words[i]"
         case "$longer" in
-          ${knownWords(places)}) command="$longer" ;;
+          ${commandPattern(contexts)}) command="$longer" ;;
         esac ;;
     esac
   done
@@ -151,13 +154,13 @@ if [[ "$funcstack[1]" == _barque ]]; then _barque "$@"; else compdef _barque bar
 `;
 }
 
-function powershell(places: readonly Place[], language: Language): string {
+function powershell(contexts: readonly CompletionContext[], language: Language): string {
   const quoted = (text: string) => `'${text.replaceAll("'", "''")}'`;
-  const table = places.map(({ words, choices }) => {
+  const table = contexts.map(({ words, choices }) => {
     const all = choices.map(({ word, about }) => `      ${quoted(word)} = ${quoted(about[language])}`);
     return `    ${quoted(words)} = [ordered]@{\n${all.join('\n')}\n    }`;
   });
-  const fixed = valued.flatMap(({ flags, completes }) =>
+  const fixed = valueOptions.flatMap(({ flags, completes }) =>
     typeof completes === 'object' ? flags.map((flag) => `    ${quoted(flag)} = ${completes.map(quoted).join(', ')}`) : [],
   );
   return `# PowerShell completion for barque: add it to $PROFILE. PowerShell itself completes file names where this offers nothing.
@@ -169,7 +172,7 @@ ${table.join('\n')}
   $values = @{
 ${fixed.join('\n')}
   }
-  $valued = ${valuedFlags.map(quoted).join(', ')}
+  $valued = ${valueFlags.map(quoted).join(', ')}
   $given = @($commandAst.CommandElements | Select-Object -Skip 1 | ForEach-Object { $_.ToString() })
   if ($wordToComplete -ne '') { $given = @($given | Select-Object -SkipLast 1) }
   $command = ''

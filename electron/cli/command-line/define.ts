@@ -21,7 +21,7 @@ export const toWorkbook: OptionDefinition & { readonly name: string } = {
   about: { en: 'write it as an Excel workbook (.xlsx)', zh: '写为 Excel 工作簿（.xlsx）' },
 };
 
-/** Defines a command. Its program is loaded when it is called: loading all of them would take longer than many commands. */
+/** Defines a command whose implementation is loaded lazily: loading all of them would take longer than many commands run. */
 export const define = (definition: Omit<CommandDefinition, 'run'>, load: () => Promise<Command>): CommandDefinition => ({
   ...definition,
   run: async ({ operands, values }, console, signal) =>

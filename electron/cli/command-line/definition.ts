@@ -4,17 +4,17 @@ import type { Exit } from '../exit.ts';
 import type { JsonLineType } from '../json-lines.ts';
 import { type OptionDefinition, type OptionName, options } from './options.ts';
 
-/** The arguments of a call: operands in their order, and options by their long names. */
+/** The raw arguments of an invocation: operands in order, and options by their long names. */
 export interface Given {
   readonly operands: readonly string[];
   readonly values: Readonly<Record<string, unknown>>;
-  /** Options that were given, and mean nothing to the command. */
+  /** Legacy options that were passed but have no effect on the command. */
   readonly ignored: readonly string[];
 }
 
 /** A command: its name, its options and its help. */
 export interface CommandDefinition {
-  /** Such as `certs renew`. */
+  /** The command's name, such as `certs renew`. */
   readonly words: string;
   readonly about: Words;
   readonly operand?: { readonly name: Words | string; readonly completes?: OptionDefinition['completes'] };
@@ -22,28 +22,28 @@ export interface CommandDefinition {
   readonly operandOptional?: true;
   /** At least one of these options is required. */
   readonly oneOf?: readonly OptionName[];
-  /** Whether a person in a terminal is asked if none of them is given. */
+  /** Whether the command prompts on a terminal if no option of `oneOf` is passed. */
   readonly asksInstead?: true;
   /** All of these options are required. */
   readonly required?: readonly OptionName[];
   readonly options: readonly (OptionName | NamedOption)[];
   /**
-   * The lines that it prints with `--json`, besides problems and warnings; absent if it has no such option. `run` stands for the
-   * events of a run.
+   * The line types that it prints with `--json`, besides problems and warnings; absent if it has no `--json`. `run` stands for
+   * the events of a run.
    */
   readonly json?: readonly (JsonLineType | 'run')[];
-  /** Two example calls, without `barque`. */
+  /** Two example invocations, without `barque`. */
   readonly examples: readonly [string, string];
   /** An additional explanation below the options. */
   readonly more?: Words;
-  readonly run: (given: Given, console: Console, signal: AbortSignal) => Promise<Exit>;
+  readonly run: (args: Given, console: Console, signal: AbortSignal) => Promise<Exit>;
 }
 
 export type NamedOption = OptionDefinition & { readonly name: string };
 
 /** The options of a command with their names, in the order of the help. */
-export const optionsOf = ({ options: taken, json }: CommandDefinition): readonly NamedOption[] =>
-  [...taken, ...(json ? ['json' as const] : []), 'lang' as const].map((one) =>
+export const optionsOf = ({ options: accepted, json }: CommandDefinition): readonly NamedOption[] =>
+  [...accepted, ...(json ? ['json' as const] : []), 'lang' as const].map((one) =>
     typeof one === 'string' ? { ...options[one], name: one } : one,
   );
 

@@ -276,6 +276,6 @@ export const definitions: readonly CommandDefinition[] = [
     options: [],
     examples: ['completion bash > /etc/bash_completion.d/barque', 'completion powershell >> $PROFILE'],
     // the script is generated from these definitions
-    run: async (given, console) => (await import('../commands/completion.ts')).completion(given, console, definitions),
+    run: async (args, console) => (await import('../commands/completion.ts')).completion(args, console, definitions),
   },
 ];

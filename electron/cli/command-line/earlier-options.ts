@@ -1,8 +1,8 @@
 import { type CommandDefinition, type Given, optionsOf } from './definition.ts';
 import type { OptionName } from './options.ts';
 
-/** In the first release these commands shared their options, and each ignored those that it did not need. Scripts still give them. */
-const shared: readonly { readonly commands: readonly string[]; readonly options: readonly OptionName[] }[] = [
+/** In the first release these commands shared their options and ignored the unused ones. Scripts still pass them. */
+const sharedOptions: readonly { readonly commands: readonly string[]; readonly options: readonly OptionName[] }[] = [
   {
     commands: [
       ...['spec example', 'spec check', 'plan', 'apply', 'resume', 'verify', 'status', 'probe', 'doctor', 'export'],
@@ -26,26 +26,26 @@ const shared: readonly { readonly commands: readonly string[]; readonly options:
   },
 ];
 
-/** Options that were refused then too. */
-const refused: Readonly<Record<string, OptionName>> = { apply: 'skip', verify: 'skip' };
+/** Options that the first release already rejected, by command. */
+const rejected: Readonly<Record<string, OptionName>> = { apply: 'skip', verify: 'skip' };
 
-/** Options that were another name of one that the command has. */
-const aliases: Readonly<Record<string, readonly [alias: OptionName, of: OptionName]>> = {
+/** Legacy aliases of current options, by command. */
+const aliases: Readonly<Record<string, readonly [alias: OptionName, target: OptionName]>> = {
   'bundle pack': ['size', 'split'],
   'bundle split': ['split', 'size'],
 };
 
-/** The options that a command accepts only because it once did. Help and completion leave them out. */
+/** The options that a command accepts only for backward compatibility. Help and completion omit them. */
 export function earlierOptions(definition: CommandDefinition): readonly OptionName[] {
-  const { options = [] } = shared.find(({ commands }) => commands.includes(definition.words)) ?? {};
-  const own = new Set(optionsOf(definition).map(({ name }) => name));
-  return options.filter((name) => !own.has(name) && name !== refused[definition.words]);
+  const { options = [] } = sharedOptions.find(({ commands }) => commands.includes(definition.words)) ?? {};
+  const current = new Set(optionsOf(definition).map(({ name }) => name));
+  return options.filter((name) => !current.has(name) && name !== rejected[definition.words]);
 }
 
-/** Resolves an alias, and takes out the other earlier options, so that the command cannot act on them. */
+/** Resolves an alias and drops the other legacy options, so that the command cannot act on them. */
 export function withoutEarlier(definition: CommandDefinition, all: Given['values']): Pick<Given, 'values' | 'ignored'> {
-  const [alias, of] = aliases[definition.words] ?? [];
+  const [alias, target] = aliases[definition.words] ?? [];
   const ignored: readonly string[] = earlierOptions(definition).filter((name) => name !== alias && name in all);
   const values = Object.fromEntries(Object.entries(all).filter(([name]) => !ignored.includes(name)));
-  return { values: alias && of && alias in values ? { [of]: values[alias], ...values } : values, ignored };
+  return { values: alias && target && alias in values ? { [target]: values[alias], ...values } : values, ignored };
 }

@@ -11,12 +11,12 @@ import { monitorFields, mostServices } from '../../../shared/operations/monitor-
 import { timedFaults } from '../../../shared/plan/resources/fault.ts';
 import { drillRequest } from '../../../shared/operations/drill/request.ts';
 
-/** Loads the command that runs the request that `requestOf` makes from the arguments. */
-const operation = (requestOf: RequestMaker) => async (): Promise<Command> =>
-  (await import('../commands/operation.ts')).operationCommand(requestOf);
+/** Lazily loads a command that runs the request that `buildRequest` builds from the arguments. */
+const operation = (buildRequest: RequestMaker) => async (): Promise<Command> =>
+  (await import('../commands/operation.ts')).operationCommand(buildRequest);
 
 /** @throws {UsageError} */
-function rollingOptions({ service: services, 'skip-drain': skipDrain, 'lose-pods': losePods }: Arguments) {
+function parseRollingOptions({ service: services, 'skip-drain': skipDrain, 'lose-pods': losePods }: Arguments) {
   if (!monitorFields.services.safeParse(services).success)
     throw wrongValue('--service', {
       en: `NAMESPACE/NAME, ${mostServices} at most`,
@@ -25,7 +25,7 @@ function rollingOptions({ service: services, 'skip-drain': skipDrain, 'lose-pods
   return { skipDrain, losePods, services };
 }
 
-const maintenance = (action: MaintenanceRequest['action'], about: Words): CommandDefinition =>
+const defineMaintenanceCommand = (action: MaintenanceRequest['action'], about: Words): CommandDefinition =>
   define(
     {
       words: `node ${action}`,
@@ -42,7 +42,7 @@ const maintenance = (action: MaintenanceRequest['action'], about: Words): Comman
     }),
   );
 
-/** What is done to an existing cluster. */
+/** The commands that operate on an existing cluster. */
 export const operationDefinitions: readonly CommandDefinition[] = [
   define(
     {
@@ -89,9 +89,15 @@ export const operationDefinitions: readonly CommandDefinition[] = [
     },
     async () => (await import('../commands/operation.ts')).nodeReplace,
   ),
-  maintenance('cordon', { en: 'schedule no new pods on nodes', zh: '停止向节点调度新的 Pod' }),
-  maintenance('drain', { en: 'cordon nodes and evict their pods, for maintenance', zh: '停止调度并驱逐节点上的 Pod，以便维护' }),
-  maintenance('uncordon', { en: 'schedule pods again on nodes that Barque has cordoned', zh: '恢复由 Barque 停止调度的节点' }),
+  defineMaintenanceCommand('cordon', { en: 'schedule no new pods on nodes', zh: '停止向节点调度新的 Pod' }),
+  defineMaintenanceCommand('drain', {
+    en: 'cordon nodes and evict their pods, for maintenance',
+    zh: '停止调度并驱逐节点上的 Pod，以便维护',
+  }),
+  defineMaintenanceCommand('uncordon', {
+    en: 'schedule pods again on nodes that Barque has cordoned',
+    zh: '恢复由 Barque 停止调度的节点',
+  }),
   define(
     {
       words: 'upgrade',
@@ -108,13 +114,21 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run', 'plan'],
       examples: ['upgrade -w prod.barque -b 1.37.barque --dry-run', 'upgrade -w prod.barque -b 1.37.barque --until 05:30'],
     },
-    operation((given) => {
-      const { bundle, batch, 'discard-edits': discardEdits, 'allow-unmanaged': allowUnmanaged } = given;
+    operation((args) => {
+      const { bundle, batch, 'discard-edits': discardEdits, 'allow-unmanaged': allowUnmanaged } = args;
       if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
       if (batch !== undefined && !(/^[1-9]\d*$/.test(batch) && Number(batch) <= limits.nodes))
         throw wrongValue(`--batch ${batch}`, `1 … ${limits.nodes}`);
       const size = batch === undefined ? undefined : Number(batch);
-      return { operation: 'upgrade', bundle, accepted: [], batch: size, discardEdits, allowUnmanaged, ...rollingOptions(given) };
+      return {
+        operation: 'upgrade',
+        bundle,
+        accepted: [],
+        batch: size,
+        discardEdits,
+        allowUnmanaged,
+        ...parseRollingOptions(args),
+      };
     }),
   ),
   define(
@@ -126,10 +140,10 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run', 'plan'],
       examples: ['reboot -w prod.barque', 'reboot -w prod.barque --node w1 --run /root/patch.sh'],
     },
-    operation((given, now) => {
-      if (given.run === '' || (given.run?.length ?? 0) > 4096)
+    operation((args, now) => {
+      if (args.run === '' || (args.run?.length ?? 0) > 4096)
         throw wrongValue('--run', { en: 'a command of 1 to 4096 characters', zh: '1 到 4096 个字符的命令' });
-      return { operation: 'reboot', ordered: now, nodes: given.node, command: given.run, ...rollingOptions(given) };
+      return { operation: 'reboot', ordered: now, nodes: args.node, command: args.run, ...parseRollingOptions(args) };
     }),
   ),
   define(
@@ -141,13 +155,13 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run', 'plan'],
       examples: ['drill -w prod.barque', 'drill -w prod.barque --fault etcd-leader --unplug m1'],
     },
-    operation((given, ordered) => {
+    operation((args, now) => {
       const { success, data: faults } = drillRequest.shape.faults.safeParse(
-        given.fault.length > 0 ? [...new Set(given.fault)] : undefined,
+        args.fault.length > 0 ? [...new Set(args.fault)] : undefined,
       );
       if (!success) throw wrongValue('--fault', timedFaults.join(', '));
-      const { reboot, unplug } = given;
-      return { operation: 'drill', ordered, faults, reboot, unplug, services: rollingOptions(given).services };
+      const { reboot, unplug } = args;
+      return { operation: 'drill', ordered: now, faults, reboot, unplug, services: parseRollingOptions(args).services };
     }),
   ),
   define(
@@ -202,7 +216,7 @@ export const operationDefinitions: readonly CommandDefinition[] = [
       json: ['run'],
       examples: ['shutdown -w prod.barque', 'shutdown -w prod.barque --power-off'],
     },
-    operation((given) => ({ operation: 'shut-down', powerOff: given['power-off'] })),
+    operation((args) => ({ operation: 'shut-down', powerOff: args['power-off'] })),
   ),
   define(
     {
@@ -249,10 +263,10 @@ export const certsRenew: CommandDefinition = define(
     json: ['run'],
     examples: ['certs renew -w prod.barque', 'certs renew -w prod.barque --node m1 --only etcd'],
   },
-  operation((given) => ({ operation: 'renew', groups: groupsOf(given), nodes: given.node })),
+  operation((args) => ({ operation: 'renew', groups: parseLeafGroups(args), nodes: args.node })),
 );
 
-function groupsOf({ only = 'all' }: Arguments): LeafGroup[] {
+function parseLeafGroups({ only = 'all' }: Arguments): LeafGroup[] {
   if (only === 'all') return [...leafGroups];
   const chosen = only.split(',').map((word) => leafGroups.find((group) => group === word));
   const known = chosen.filter((group) => group !== undefined);

@@ -26,7 +26,7 @@ const size: Words = { en: 'SIZE', zh: '大小' };
 
 const define = <K extends string>(all: Readonly<Record<K, OptionDefinition>>) => all;
 
-/** Every option by its long name. The definition of a command says which of them it takes. */
+/** Every option by its long name. Each command's definition lists the ones it accepts. */
 export const options = define({
   file: { short: 'f', value: spec, completes: 'file', about: { en: 'the spec', zh: '集群配置文件' } },
   bundle: { short: 'b', value: { en: 'BUNDLE', zh: '离线包' }, completes: 'file', about: { en: 'the bundle', zh: '离线包' } },

@@ -2,7 +2,7 @@ import type { CommanderError } from 'commander';
 import type { Language } from '../../../shared/model/language.ts';
 import { version } from '../version.ts';
 
-/** The texts of the command line itself. */
+/** The messages of the command line parser. */
 export const programWords = {
   en: {
     version,
@@ -18,14 +18,14 @@ export const programWords = {
     helpCommand: 'show the help of a command',
     titles: {} as Readonly<Record<string, string>>,
     more: (words: string) => `More: barque ${words === '' ? '' : `${words} `}--help`,
-    which: (word: string) => (word === '' ? 'a command is missing' : `a command is missing after ${word}`),
-    instead: (words: string, hint: string) => `unknown command ${words}. ${hint}`,
+    commandMissing: (word: string) => (word === '' ? 'a command is missing' : `a command is missing after ${word}`),
+    unknownCommand: (words: string, hint: string) => `unknown command ${words}. ${hint}`,
     or: ' or ',
-    tooMany: (word: string, meant?: string) =>
-      `unexpected argument ${word}${meant === undefined ? '' : `. Did you mean ${meant}?`}`,
+    unexpectedArgument: (word: string, suggestion?: string) =>
+      `unexpected argument ${word}${suggestion === undefined ? '' : `. Did you mean ${suggestion}?`}`,
     missing: (what: string) => `${what} is missing`,
     valueMissing: (flag: string) => `${flag.split(' ')[0] ?? ''} needs a value: ${flag}`,
-    wrongValue: (given: string, expected: string) => `${given}: expected ${expected}`,
+    wrongValue: (value: string, expected: string) => `${value}: expected ${expected}`,
     ignored: (flag: string, words: string) => `warning: ${flag} has no effect on barque ${words}`,
   },
   zh: {
@@ -42,35 +42,36 @@ export const programWords = {
       Record<string, string>
     >,
     more: (words: string) => `更多说明：barque ${words === '' ? '' : `${words} `}--help`,
-    which: (word: string) => (word === '' ? '缺少命令' : `${word} 之后缺少子命令`),
-    instead: (words: string, hint: string) => `未知命令 ${words}。${hint}`,
+    commandMissing: (word: string) => (word === '' ? '缺少命令' : `${word} 之后缺少子命令`),
+    unknownCommand: (words: string, hint: string) => `未知命令 ${words}。${hint}`,
     or: ' 或 ',
-    tooMany: (word: string, meant?: string) => `多余的参数 ${word}${meant === undefined ? '' : `。是否要用 ${meant}？`}`,
+    unexpectedArgument: (word: string, suggestion?: string) =>
+      `多余的参数 ${word}${suggestion === undefined ? '' : `。是否要用 ${suggestion}？`}`,
     missing: (what: string) => `缺少 ${what}`,
     valueMissing: (flag: string) => `${flag.split(' ')[0] ?? ''} 需要一个值：${flag}`,
-    wrongValue: (given: string, expected: string) => `${given}：应为 ${expected}`,
+    wrongValue: (value: string, expected: string) => `${value}：应为 ${expected}`,
     ignored: (flag: string, words: string) => `警告: ${flag} 对 barque ${words} 不起作用`,
   },
 } as const;
 
-const wrong: Readonly<Record<string, Readonly<Record<Language, (word: string) => string>>>> = {
+const commanderMessages: Readonly<Record<string, Readonly<Record<Language, (word: string) => string>>>> = {
   'commander.unknownOption': { en: (word) => `unknown option ${word}`, zh: (word) => `未知选项 ${word}` },
   'commander.unknownCommand': { en: (word) => `unknown command ${word}`, zh: (word) => `未知命令 ${word}` },
   'commander.missingArgument': { en: (word) => `${word} is missing`, zh: (word) => `缺少 ${word}` },
   'commander.optionMissingArgument': {
-    en: (word) => programWords.en.valueMissing(shortened(word)),
-    zh: (word) => programWords.zh.valueMissing(shortened(word)),
+    en: (word) => programWords.en.valueMissing(shortenFlags(word)),
+    zh: (word) => programWords.zh.valueMissing(shortenFlags(word)),
   },
 };
 
 /** `-b BUNDLE` instead of commander's `-b, --bundle <BUNDLE>`. */
-const shortened = (flags: string): string => flags.replace(/^(-\w), --[\w-]+/, '$1').replace(/[<>]/g, '');
+const shortenFlags = (flags: string): string => flags.replace(/^(-\w), --[\w-]+/, '$1').replace(/[<>]/g, '');
 
-/** The reason of a wrong call. commander's message contains the wrong word in quotation marks, and perhaps a suggestion. */
+/** Translates a commander error. Its message quotes the offending word and may add a suggestion. */
 export function saidOf({ code, message }: CommanderError, language: Language): string {
   const word = /'([^']*)'/.exec(message)?.[1] ?? '';
-  const [, meant] = /\(Did you mean (?:one of )?(.*?)\?\)/s.exec(message) ?? [];
-  const said = wrong[code]?.[language](word) ?? message.replace(/^error: /, '');
-  if (meant === undefined) return said;
-  return language === 'zh' ? `${said}。是否要用 ${meant}？` : `${said}. Did you mean ${meant}?`;
+  const [, suggestion] = /\(Did you mean (?:one of )?(.*?)\?\)/s.exec(message) ?? [];
+  const reason = commanderMessages[code]?.[language](word) ?? message.replace(/^error: /, '');
+  if (suggestion === undefined) return reason;
+  return language === 'zh' ? `${reason}。是否要用 ${suggestion}？` : `${reason}. Did you mean ${suggestion}?`;
 }

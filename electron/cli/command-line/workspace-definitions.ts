@@ -1,7 +1,7 @@
 import { define, hosts, toDirectory, workspace } from './define.ts';
 import type { CommandDefinition } from './definition.ts';
 
-/** What the workspace of a cluster keeps, and what it gives access to. */
+/** The commands that manage a cluster's workspace and credentials. */
 export const workspaceDefinitions: readonly CommandDefinition[] = [
   define(
     {

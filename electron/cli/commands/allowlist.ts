@@ -8,15 +8,15 @@ import { jsonLine } from '../json-lines.ts';
 import { givenSpec } from '../session.ts';
 import type { Command } from './command.ts';
 
-/** `barque allowlist`: what security agents must leave alone, as a table or as a workbook. */
-export const allowlist: Command = async ({ arguments: given, console, signal }) => {
-  if (given.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
-  const spec = await givenSpec(given);
-  const { manifest } = await inspectBundle(given.bundle, signal);
+/** `barque allowlist`: lists what security agents must not block, as a table or as a workbook. */
+export const allowlist: Command = async ({ arguments: args, console, signal }) => {
+  if (args.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  const spec = await givenSpec(args);
+  const { manifest } = await inspectBundle(args.bundle, signal);
   const allowed = allowlistOf(spec, manifest);
   const { title, head, rows } = allowlistSheet(allowed, console.language);
-  if (given.to !== undefined) await exportSheet({ title, head, rows }, given.to);
-  if (given.json) console.print(jsonLine({ type: 'allowlist', allowed }));
-  else console.print(given.to === undefined ? tableOf([head, ...rows]) : `${given.to}\n`);
+  if (args.to !== undefined) await exportSheet({ title, head, rows }, args.to);
+  if (args.json) console.print(jsonLine({ type: 'allowlist', allowed }));
+  else console.print(args.to === undefined ? tableOf([head, ...rows]) : `${args.to}\n`);
   return exit.success;
 };

@@ -9,35 +9,35 @@ import type { Command, Invocation } from './command.ts';
 import { askName, runInTerminal } from './run.ts';
 import { delayOf, verifyLater } from './verify-later.ts';
 
-const otherSpec = {
+const specChangedNote = {
   en: 'The spec has changed since the run was started. The run continues with the earlier spec; to deploy the present one: barque apply',
   zh: '当前配置与该次运行所用的配置不同；将按当时的配置继续。如需部署当前配置：barque apply',
 };
 
 /**
- * `barque apply`: deploys a cluster, from the spec to the final tests. On a finished cluster without changes it changes nothing.
- * Without a spec, it first asks for what one needs. Skipped steps of earlier runs are tried again.
+ * `barque apply`: deploys and verifies a cluster. It is a no-op on a deployed cluster that matches the spec. Without a spec, it
+ * first prompts for one. Steps that earlier runs skipped are retried.
  */
 export const apply: Command = async (invocation) => {
-  const { arguments: given, console, signal } = invocation;
-  const until = untilOf(given.until);
-  const { bundle } = given;
+  const { arguments: args, console, signal } = invocation;
+  const until = untilOf(args.until);
+  const { bundle } = args;
   if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
-  const minutes = delayOf(given['verify-after']);
-  const isGiven = given.file !== undefined || given.workspace !== undefined;
-  const asks = !isGiven && console.interactive && !given.yes && !given.json;
-  const file = asks ? await askedSpec(invocation, bundle) : given.file;
-  const session = await openSession({ ...given, file }, console, true, signal);
-  // a spec that was just asked for has had its warning
-  if (!asks && !session.workspace.cluster.practice) warnOfEndOfLife(console, session.spec.kubernetes.version);
-  const request = await applyRequest(session.workspace, bundle, given['discard-edits']);
-  const end = await runInTerminal(invocation, session, request, { until });
-  if (end !== exit.success || minutes === undefined) return end;
-  return verifyLater(minutes, console, signal, () => verifyIn(invocation, session));
+  const minutes = delayOf(args['verify-after']);
+  const hasSpec = args.file !== undefined || args.workspace !== undefined;
+  const shouldPrompt = !hasSpec && console.interactive && !args.yes && !args.json;
+  const file = shouldPrompt ? await promptForSpecFile(invocation, bundle) : args.file;
+  const session = await openSession({ ...args, file }, console, true, signal);
+  // the prompts for a new spec have already printed this warning
+  if (!shouldPrompt && !session.workspace.cluster.practice) warnOfEndOfLife(console, session.spec.kubernetes.version);
+  const request = await applyRequest(session.workspace, bundle, args['discard-edits']);
+  const exitCode = await runInTerminal(invocation, session, request, { until });
+  if (exitCode !== exit.success || minutes === undefined) return exitCode;
+  return verifyLater(minutes, console, signal, () => runVerify(invocation, session));
 };
 
-/** Asks for a spec with the bundle's version of Kubernetes. What that needs is loaded only then. */
-async function askedSpec({ console, signal }: Invocation, bundle: string): Promise<string> {
+/** Prompts for a spec with the bundle's Kubernetes version. The prompts are loaded lazily. */
+async function promptForSpecFile({ console, signal }: Invocation, bundle: string): Promise<string> {
   const { askForSpec } = await import('../new-spec.ts');
   return askForSpec(console, { kubernetes: await kubernetesIn(bundle, signal) }, signal);
 }
@@ -47,10 +47,10 @@ async function askedSpec({ console, signal }: Invocation, bundle: string): Promi
  * wizard. Finished work is recognised on the hosts.
  */
 export const resume: Command = async (invocation) => {
-  const { arguments: given, console, signal } = invocation;
-  const until = untilOf(given.until);
-  const session = await openSession(given, console, false, signal);
-  const { skip, bundle, 'skip-backup': skipBackup } = given;
+  const { arguments: args, console, signal } = invocation;
+  const until = untilOf(args.until);
+  const session = await openSession(args, console, false, signal);
+  const { skip, bundle, 'skip-backup': skipBackup } = args;
   const { request, spec, yaml, skipped } = await resumeRequest(
     session.workspace,
     { skip, skipBackup, bundle, askName: (prompt) => askName(invocation, prompt) },
@@ -58,18 +58,15 @@ export const resume: Command = async (invocation) => {
   );
   if (until !== undefined && !operationOf(request).stopsAtWindowEnd)
     throw new UsageError({ en: '--until is only for deployments, upgrades and reboots', zh: '--until 仅用于部署、升级和重启' });
-  if (yaml !== session.yaml) console.note(otherSpec[console.language]);
+  if (yaml !== session.yaml) console.note(specChangedNote[console.language]);
   return runInTerminal(invocation, { ...session, spec, yaml }, request, { skipped, until });
 };
 
-/**
- * `barque verify`: runs every test, including those that start pods. If something would have to be changed, it reports that and
- * changes nothing.
- */
+/** `barque verify`: runs every health check, including those that start pods. Pending changes are reported, not applied. */
 export const verify: Command = async (invocation) =>
-  verifyIn(invocation, await openSession(invocation.arguments, invocation.console, false, invocation.signal));
+  runVerify(invocation, await openSession(invocation.arguments, invocation.console, false, invocation.signal));
 
-async function verifyIn(invocation: Invocation, session: Session): Promise<Exit> {
+async function runVerify(invocation: Invocation, session: Session): Promise<Exit> {
   const request = await verifyRequest(session.workspace, invocation.arguments.bundle);
   if (request === undefined) throw missing('-b BUNDLE', '-b 离线包');
   return runInTerminal(invocation, session, request);

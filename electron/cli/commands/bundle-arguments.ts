@@ -3,7 +3,7 @@ import { wrongValue } from '../arguments.ts';
 
 const text = z.string().optional();
 const flag = z.boolean().default(false);
-const several = z.array(z.string()).optional();
+const list = z.array(z.string()).optional();
 
 /** The options of the `barque bundle` commands, by their long names. */
 export const bundleArguments = z.object({
@@ -20,17 +20,17 @@ export const bundleArguments = z.object({
   programs: flag,
   registry: flag,
   alone: flag,
-  'add-on': several,
-  image: several,
-  chart: several,
-  file: several,
-  mirror: several,
+  'add-on': list,
+  image: list,
+  chart: list,
+  file: list,
+  mirror: list,
   os: text,
   package: text,
-  repository: several,
-  'repository-keys': several,
-  'iso-sha256': several,
-  'program-sha256': several,
+  repository: list,
+  'repository-keys': list,
+  'iso-sha256': list,
+  'program-sha256': list,
   credentials: text,
   cache: text,
   parallel: text,
@@ -40,13 +40,13 @@ export type BundleArguments = z.infer<typeof bundleArguments>;
 
 const units: Readonly<Record<string, number>> = { '': 1, K: 1024, M: 1024 ** 2, G: 1024 ** 3 };
 /** The smallest part of a split bundle, in bytes: Barque looks for fewer than 1000 parts. */
-const leastPart = 1024 ** 2;
+const minPartSize = 1024 ** 2;
 
 /** Parses the size of a part, such as 4000M, into bytes. @throws {UsageError} */
 export function sizeOf(text: string): number {
   const [, digits = '', unit = ''] = /^(\d{1,15})([KMG]?)B?$/i.exec(text) ?? [];
   const size = Number(digits) * (units[unit.toUpperCase()] ?? 1);
-  if (digits === '' || !Number.isSafeInteger(size) || size < leastPart)
+  if (digits === '' || !Number.isSafeInteger(size) || size < minPartSize)
     throw wrongValue(text, { en: 'a size of at least 1M, such as 4000M or 4G', zh: '不小于 1M 的大小，例如 4000M 或 4G' });
   return size;
 }

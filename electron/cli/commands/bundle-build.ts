@@ -3,7 +3,7 @@ import { addOnIds, networkChoices, networkIds } from '../../../shared/components
 import { defaultVersion } from '../../../shared/catalog/releases.ts';
 import { archesOf, systemsOf } from '../../../shared/needs/inventory.ts';
 import { forKernels, packagesFor } from '../../../shared/bundle/os-packages.ts';
-import { systems as known } from '../../../shared/catalog/systems/all.ts';
+import { systems as knownSystems } from '../../../shared/catalog/systems/all.ts';
 import { readRepository } from '../../../shared/catalog/systems/repository.ts';
 import type { Inventory } from '../../../shared/model/inventory.ts';
 import { type Arch, arch } from '../../../shared/model/scalars.ts';
@@ -17,7 +17,7 @@ import { type BundleArguments, sizeOf } from './bundle-arguments.ts';
 import { progressLine } from './bundle-progress.ts';
 import { jsonLine } from '../json-lines.ts';
 
-const words = {
+const messages = {
   en: {
     resolve: 'Finding the images …',
     fetch: 'downloading',
@@ -41,134 +41,140 @@ const words = {
  * `barque bundle build`: downloads everything, verifies it and writes it into one file. An interrupted build continues where it
  * stopped.
  */
-export async function build(given: BundleArguments, console: Console, signal: AbortSignal): Promise<Exit> {
-  const say = words[console.language];
-  const inventory = given.for === undefined ? undefined : await readInventory(given.for);
-  const { kubernetes = defaultVersion, out, network: wanted, arch: machines = 'amd64', ...rest } = completed(given, inventory);
+export async function build(args: BundleArguments, console: Console, signal: AbortSignal): Promise<Exit> {
+  const msg = messages[console.language];
+  const inventory = args.for === undefined ? undefined : await readInventory(args.for);
+  const {
+    kubernetes = defaultVersion,
+    out,
+    network: requestedNetwork,
+    arch: archList = 'amd64',
+    ...rest
+  } = withInventoryDefaults(args, inventory);
   if (out === undefined) throw missing('-o FILE', '-o 文件');
-  // the first release's `none`: of use only if the pod network is among the images or files that are added
-  const named = wanted === 'none' && (given.image ?? given.file) !== undefined ? 'manifest' : wanted;
-  const network = named === undefined ? networkChoices[0].id : networkIds.find((id) => id === named);
-  if (network === undefined) throw wrongValue(`--network ${wanted ?? ''}`, networkIds.join(' | '));
-  if (wanted === 'manifest' && given.file === undefined) throw missing('--file MANIFEST', '--file 清单');
-  const addOns = given['add-on'] ?? [];
+  // `none` dates from the first release; it is only valid if the CNI is among the added images or files
+  const networkId = requestedNetwork === 'none' && (args.image ?? args.file) !== undefined ? 'manifest' : requestedNetwork;
+  const network = networkId === undefined ? networkChoices[0].id : networkIds.find((id) => id === networkId);
+  if (network === undefined) throw wrongValue(`--network ${requestedNetwork ?? ''}`, networkIds.join(' | '));
+  if (requestedNetwork === 'manifest' && args.file === undefined) throw missing('--file MANIFEST', '--file 清单');
+  const addOns = args['add-on'] ?? [];
   const unknown = addOns.find((name) => !addOnIds.some((id) => id === name));
   if (unknown !== undefined) throw wrongValue(`--add-on ${unknown}`, addOnIds.join(' | '));
   const request: BuildRequest = {
     kubernetes: kubernetes.replace(/^v/, ''),
-    from: given.from?.replace(/^v/, ''),
+    from: args.from?.replace(/^v/, ''),
     network,
     addOns,
-    alone: given.alone,
-    archs: listOf(machines).map(archOf),
+    alone: args.alone,
+    archs: splitList(archList).map(parseArch),
     hosts: inventory?.hosts,
-    images: given.image ?? [],
-    charts: given.chart ?? [],
-    files: given.file ?? [],
-    registry: given.registry,
-    packages: listOf(rest.package),
-    systems: packageSources(rest),
-    mirrors: given.mirror ?? [],
-    programSums: given['program-sha256'],
-    logins: given.credentials === undefined ? undefined : { file: given.credentials },
-    cache: given.cache,
-    parallel: given.parallel === undefined ? undefined : parallelOf(given.parallel),
+    images: args.image ?? [],
+    charts: args.chart ?? [],
+    files: args.file ?? [],
+    registry: args.registry,
+    packages: splitList(rest.package),
+    systems: resolvePackageSources(rest),
+    mirrors: args.mirror ?? [],
+    programSums: args['program-sha256'],
+    logins: args.credentials === undefined ? undefined : { file: args.credentials },
+    cache: args.cache,
+    parallel: args.parallel === undefined ? undefined : parseParallel(args.parallel),
     out,
-    split: given.split === undefined ? undefined : sizeOf(given.split),
-    key: given.key,
+    split: args.split === undefined ? undefined : sizeOf(args.split),
+    key: args.key,
   };
   const prepared = await prepareBuild(request);
-  if (!given.alone) warnOfEndOfLife(console, kubernetes);
-  let shown = progressLine(say.fetch, given.json, console);
+  if (!args.alone) warnOfEndOfLife(console, kubernetes);
+  let display = progressLine(msg.fetch, args.json, console);
   try {
     const built = await buildBundle(
       prepared,
       {
         stage: (stage) => {
-          shown.end();
-          if (stage !== 'resolve') shown = progressLine(say[stage], given.json, console);
-          else if (!given.json) console.print(`${say.resolve}\n`);
+          display.end();
+          if (stage !== 'resolve') display = progressLine(msg[stage], args.json, console);
+          else if (!args.json) console.print(`${msg.resolve}\n`);
         },
-        progress: (progress) => shown.at(progress),
+        progress: (bytes) => display.at(bytes),
       },
       signal,
     );
-    shown.end();
+    display.end();
     const megabytes = (bytes: number) => (bytes / 1e6).toFixed(1);
-    if (given.json) {
+    if (args.json) {
       console.print(jsonLine({ type: 'built', ...built }));
       return exit.success;
     }
     const contents = built.contents.flatMap(({ kind, name, images }) => [
-      `${say.kinds[kind]} ${name}${kind === 'file' ? '' : say.images(images.length)}`,
+      `${msg.kinds[kind]} ${name}${kind === 'file' ? '' : msg.images(images.length)}`,
       ...images.map((image) => `  ${image}`),
     ]);
-    const total = say.built(built.parts, megabytes(built.fetched), megabytes(built.present));
+    const total = msg.built(built.parts, megabytes(built.fetched), megabytes(built.present));
     console.print(`${[...contents, total, ...built.files].join('\n')}\n`);
-    console.warnings(built.doubts.map((doubt) => ({ check: 'bundle', ...warning(doubt) })));
+    console.warnings(built.doubts.map((problem) => ({ check: 'bundle', ...warning(problem) })));
     return exit.success;
   } finally {
-    shown.end();
+    display.end();
   }
 }
 
-/** Takes missing options from the site's inventory: version, architectures, and the systems for packages. */
-function completed(given: BundleArguments, inventory: Inventory | undefined): BundleArguments {
-  if (inventory === undefined) return given;
+/** Fills in missing options from the site's inventory: version, architectures, and the systems for packages. */
+function withInventoryDefaults(args: BundleArguments, inventory: Inventory | undefined): BundleArguments {
+  if (inventory === undefined) return args;
   const { kubernetes, network, packages, hosts } = inventory;
-  const named = forKernels(given.package === undefined ? packages : listOf(given.package), hosts).join(',');
+  const packageNames = forKernels(args.package === undefined ? packages : splitList(args.package), hosts).join(',');
   const systems = systemsOf(hosts).join(',');
   const site = { kubernetes, network, arch: archesOf(hosts).join(',') };
-  return named === '' ? { ...site, ...given } : { ...site, os: systems, ...given, package: named };
+  return packageNames === '' ? { ...site, ...args } : { ...site, os: systems, ...args, package: packageNames };
 }
 
-const listOf = (text: string | undefined): string[] => (text ?? '').split(',').filter((one) => one !== '');
+const splitList = (text: string | undefined): string[] => (text ?? '').split(',').filter((one) => one !== '');
 
-function archOf(text: string): Arch {
+function parseArch(text: string): Arch {
   const { data } = arch.safeParse(text);
   if (data === undefined) throw wrongValue(`--arch ${text}`, arch.options.join(' | '));
   return data;
 }
 
-function parallelOf(text: string): number {
+function parseParallel(text: string): number {
   const parallel = Number(text);
   if (!Number.isInteger(parallel) || parallel < 1 || parallel > 64)
     throw wrongValue(`--parallel ${text}`, { en: 'a number from 1 to 64', zh: '1 到 64 的数' });
   return parallel;
 }
 
-/** Where each system gets its packages. Refuses options that do not fit together. */
-function packageSources(
-  given: Pick<BundleArguments, 'os' | 'package' | 'repository' | 'repository-keys' | 'iso-sha256'>,
+/** Resolves the package repositories of each system. Rejects inconsistent options. */
+function resolvePackageSources(
+  args: Pick<BundleArguments, 'os' | 'package' | 'repository' | 'repository-keys' | 'iso-sha256'>,
 ): BuildRequest['systems'] {
-  const names = listOf(given.package);
-  const systems = listOf(given.os);
+  const names = splitList(args.package);
+  const systems = splitList(args.os);
   if (systems.length === 0 && names.length === 0) return [];
   if (systems.length === 0) throw missing('--os SYSTEM (for --package)', '--os 系统（与 --package 一起使用）');
   if (names.length === 0) throw missing('--package NAME (for --os)', '--package 名称（与 --os 一起使用）');
-  const own = pairs(given.repository ?? []);
-  const keys = new Map(pairs(given['repository-keys'] ?? []));
+  const repositoryOptions = parsePairs(args.repository ?? []);
+  const keys = new Map(parsePairs(args['repository-keys'] ?? []));
   return systems.flatMap((os) => {
     if (packagesFor(names, os).length === 0) return [];
-    const texts = own.filter(([system]) => system === os).map(([, text]) => text);
-    const named = texts.map((text) => {
+    const texts = repositoryOptions.filter(([system]) => system === os).map(([, text]) => text);
+    const customRepositories = texts.map((text) => {
       const repository = readRepository(text);
       if (!repository) throw wrongValue(`--repository ${os}=${text}`, '"deb URL SUITE COMPONENT..." | "rpm URL" | FILE.iso');
       return repository;
     });
-    const repositories = named.length > 0 ? named : (known[os]?.repositories ?? []);
+    const repositories = customRepositories.length > 0 ? customRepositories : (knownSystems[os]?.repositories ?? []);
     const file = keys.get(os);
     if (repositories.length === 0) throw missing(`--repository ${os}=ADDRESS`, `--repository ${os}=地址`);
-    // whether an ISO image is signed or has a known checksum is found out when it is read
+    // an ISO image's signature or checksum is checked later, when it is read
     if (file === undefined && repositories.some(({ kind }) => kind !== 'iso'))
       throw missing(`--repository-keys ${os}=FILE`, `--repository-keys ${os}=文件`);
-    return [{ system: os, repositories: texts, keys: file, isoSums: given['iso-sha256'] }];
+    return [{ system: os, repositories: texts, keys: file, isoSums: args['iso-sha256'] }];
   });
 }
 
-const pairs = (texts: readonly string[]): [string, string][] =>
+const parsePairs = (texts: readonly string[]): [string, string][] =>
   texts.map((text) => {
-    const at = text.indexOf('=');
-    if (at < 1) throw wrongValue(text, { en: 'SYSTEM=VALUE, such as debian12=FILE', zh: '系统=值，例如 debian12=文件' });
-    return [text.slice(0, at), text.slice(at + 1)];
+    const index = text.indexOf('=');
+    if (index < 1) throw wrongValue(text, { en: 'SYSTEM=VALUE, such as debian12=FILE', zh: '系统=值，例如 debian12=文件' });
+    return [text.slice(0, index), text.slice(index + 1)];
   });

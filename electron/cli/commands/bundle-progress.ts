@@ -7,25 +7,25 @@ export interface ByteProgress {
   readonly end: () => void;
 }
 
-const everyMs = 250;
+const redrawIntervalMs = 250;
 
-/** @param now a clock in milliseconds with any start */
+/** @param now a monotonic clock in milliseconds */
 export function progressLine(
   title: string,
   json: boolean,
   { print }: Console,
   now: () => number = () => performance.now(),
 ): ByteProgress {
-  const from = now();
-  let shownAt = -Infinity;
+  const startedAt = now();
+  let lastShownAt = -Infinity;
   let drawn = false;
   const { stderr } = process;
   return {
     at: ({ done, total }) => {
-      const at = now();
-      if (at - shownAt < everyMs && done < total) return;
-      shownAt = at;
-      const rate = done / Math.max((at - from) / 1000, 0.001);
+      const time = now();
+      if (time - lastShownAt < redrawIntervalMs && done < total) return;
+      lastShownAt = time;
+      const rate = done / Math.max((time - startedAt) / 1000, 0.001);
       if (json) print(jsonLine({ type: 'progress', title, done, total, rate: Math.round(rate) }));
       else if (stderr.isTTY) {
         stderr.write(`\r\x1b[K${title} ${progressText(done, total, rate)}`);
@@ -41,7 +41,7 @@ export function progressLine(
 
 /** `812 / 1204 MB  96.4 MB/s  0:04`: finished, total, rate, and the remaining time at that rate. */
 export function progressText(done: number, total: number, rate: number): string {
-  const left = rate > 0 ? Math.ceil((total - done) / rate) : 0;
-  const time = `${Math.floor(left / 60)}:${String(left % 60).padStart(2, '0')}`;
+  const secondsLeft = rate > 0 ? Math.ceil((total - done) / rate) : 0;
+  const time = `${Math.floor(secondsLeft / 60)}:${String(secondsLeft % 60).padStart(2, '0')}`;
   return `${Math.round(done / 1e6)} / ${Math.round(total / 1e6)} MB  ${(rate / 1e6).toFixed(1)} MB/s  ${time}`;
 }

@@ -26,7 +26,7 @@ async function barque(...args: string[]) {
   const code = await main(['bundle', ...args, '--lang', 'en'], {});
   vi.restoreAllMocks();
   const text = printed.join('');
-  return { code, text, says: (words: string) => text.includes(words) };
+  return { code, text, contains: (words: string) => text.includes(words) };
 }
 
 it('packs, signs, trusts, verifies and splits a bundle', async () => {
@@ -38,10 +38,10 @@ it('packs, signs, trusts, verifies and splits a bundle', async () => {
   const key = /ed25519:\S+/.exec(text)?.[0] ?? 'no key';
   expect((await barque('sign', file, '--key', `${keys}.key`)).text).toBe(`signed by ${key}\n`);
   const untrusted = await barque('verify', file);
-  expect([untrusted.code, untrusted.says('bundle.untrusted')]).toEqual([2, true]);
+  expect([untrusted.code, untrusted.contains('bundle.untrusted')]).toEqual([2, true]);
   expect((await barque('trust', `${keys}.pub`)).text).toContain(key);
   const verified = await barque('verify', file);
-  expect([verified.code, verified.says('All 4 blobs')]).toEqual([0, true]);
+  expect([verified.code, verified.contains('All 4 blobs')]).toEqual([0, true]);
   expect((await barque('split', file, '--size', '1M')).text).toBe(`${file}.001\n`);
   const { text: listed } = await barque('inspect', `${file}.001`);
   expect(listed).toContain('Kubernetes 1.34.4');
@@ -64,7 +64,7 @@ it('reports what was not checked in a bundle', async () => {
   });
 });
 
-it('needs no keys for packages from an ISO image with a known checksum, but for those from the network', async () => {
+it('requires repository keys for network repositories, but not for an ISO image', async () => {
   const request = [
     'build',
     '--kubernetes',
@@ -77,21 +77,21 @@ it('needs no keys for packages from an ISO image with a known checksum, but for 
     'chrony',
     '--repository',
   ];
-  const { code, says } = await barque(...request, 'debian12=deb https://deb.example.com/debian bookworm main');
-  expect([code, says('--repository-keys debian12=FILE')]).toEqual([64, true]);
+  const { code, contains } = await barque(...request, 'debian12=deb https://deb.example.com/debian bookworm main');
+  expect([code, contains('--repository-keys debian12=FILE')]).toEqual([64, true]);
   const credentials = join(dir, 'nothing');
   const iso = await barque(...request, 'debian12=/media/debian 12.ISO', '--credentials', credentials);
-  // the options are accepted: the error is about the file of logins, which is read later
-  expect(iso.says(credentials)).toBe(true);
+  // the options are accepted: the error is about the credentials file, which is read later
+  expect(iso.contains(credentials)).toBe(true);
 });
 
-it('ends a build with what it took and what it doubts, and stops at a manifest that cannot be read', async () => {
+it('prints the contents and warnings of a build, and fails on an invalid manifest', async () => {
   const file = join(dir, 'shop.yaml');
   const request = ['build', '--alone', '--file', file, '--cache', join(dir, 'cache'), '-o', join(dir, 'site.barque')];
   const manifest = 'apiVersion: v1\nkind: ConfigMap\nmetadata: { name: shop }\ndata: { backup: "shop/backup:v2" }\n';
   await writeFile(file, manifest);
-  const { code, says } = await barque(...request);
-  expect([code, says('Manifest shop.yaml, 0 images'), says('docker.io/shop/backup:v2 (ConfigMap shop)')]).toEqual([
+  const { code, contains } = await barque(...request);
+  expect([code, contains('Manifest shop.yaml, 0 images'), contains('docker.io/shop/backup:v2 (ConfigMap shop)')]).toEqual([
     0,
     true,
     true,
@@ -105,15 +105,15 @@ it('ends a build with what it took and what it doubts, and stops at a manifest t
   });
   await writeFile(file, `${manifest}---\nkind: Secret\n`);
   const refused = await barque(...request);
-  expect([refused.code > 0, refused.says(`${file}, line 6: it lacks apiVersion`)]).toEqual([true, true]);
+  expect([refused.code > 0, refused.contains(`${file}, line 6: it lacks apiVersion`)]).toEqual([true, true]);
 });
 
-it('refuses to build a bundle without a pod network: no spec could use it', async () => {
+it('refuses to build a bundle without a CNI, which no spec could use', async () => {
   const { code, text } = await barque('build', '--kubernetes', '1.34.4', '--network', 'none', '-o', join(dir, 'site.barque'));
   expect([code, text]).toEqual([64, expect.stringContaining('--network none: expected flannel')]);
 });
 
-it('takes --network none beside files of the operator, which may be the pod network', async () => {
+it('accepts --network none with custom files, which may contain the CNI', async () => {
   const file = join(dir, 'network.yaml');
   await writeFile(file, 'apiVersion: v1\nkind: Namespace\nmetadata: { name: network }\n');
   const request = ['build', '--alone', '--network', 'none', '--file', file, '--cache', join(dir, 'cache')];
@@ -123,12 +123,12 @@ it('takes --network none beside files of the operator, which may be the pod netw
 it.each([['nonsense'], ['sign', 'x'], ['pack', 'x'], ['split', 'x'], ['verify'], ['build']])(
   'refuses %j and shows the usage',
   async (...args) => {
-    const { code, says } = await barque(...args);
-    expect([code, says('Usage: barque bundle ')]).toEqual([64, true]);
+    const { code, contains } = await barque(...args);
+    expect([code, contains('Usage: barque bundle ')]).toEqual([64, true]);
   },
 );
 
-it('accepts sizes with units, but none that gives thousands of parts', () => {
+it('accepts sizes with units, and rejects those that would create thousands of parts', () => {
   expect([sizeOf('4000M'), sizeOf('4g'), sizeOf('1048576')]).toEqual([4_194_304_000, 4 * 1024 ** 3, 1024 ** 2]);
   for (const text of ['', '1', '4000X', '-1M', '1.5G']) expect(() => sizeOf(text)).toThrow();
 });

@@ -17,16 +17,16 @@ export interface BundleInvocation {
   readonly signal: AbortSignal;
 }
 
-const words = {
+const messages = {
   en: {
     keys: (files: readonly string[]) =>
       `${files.join(', ')}: keep the first one secret, it signs bundles; give the second one to those who should trust them.`,
     trusted: (keys: number, file: string) => `${keys} keys added to ${file}`,
     signed: (key: string) => `signed by ${key}`,
     unsigned: 'not signed',
-    sound: (blobs: number, megabytes: string) => `All ${blobs} blobs are correct (${megabytes} MB).`,
+    intact: (blobs: number, megabytes: string) => `All ${blobs} blobs are correct (${megabytes} MB).`,
     programs: 'Every image is complete, and every decompressed program matches the manifest.',
-    programsVouched:
+    programsTrusted:
       'Every image is complete. Programs were not decompressed, because a trusted key signed the bundle (--programs checks them anyway).',
     hashing: 'verifying',
     writing: 'writing',
@@ -36,82 +36,82 @@ const words = {
     trusted: (keys: number, file: string) => `${file} 中新增 ${keys} 个`,
     signed: (key: string) => `签名密钥 ${key}`,
     unsigned: '没有签名',
-    sound: (blobs: number, megabytes: string) => `全部 ${blobs} 项数据均正确（${megabytes} MB）。`,
+    intact: (blobs: number, megabytes: string) => `全部 ${blobs} 项数据均正确（${megabytes} MB）。`,
     programs: '每个镜像均完整，每个程序解压后均与清单一致。',
-    programsVouched: '每个镜像均完整。未解压程序：您信任的密钥已为其签名（如仍要解压，使用 --programs）。',
+    programsTrusted: '每个镜像均完整。未解压程序：您信任的密钥已为其签名（如仍要解压，使用 --programs）。',
     hashing: '正在校验',
     writing: '正在写入',
   },
 };
 
-/** The `barque bundle` commands, by their second words. */
+/** The `barque bundle` subcommands, by name. */
 export const bundleCommands = {
-  build: ({ given, console, signal }) => build(given, console, signal),
+  build: ({ given: args, console, signal }) => build(args, console, signal),
   keygen: async ({ operand, console }) => {
     const { publicKey, files } = await bundles.makeKeys(operand);
-    console.print(`${publicKey}\n${words[console.language].keys(files)}\n`);
+    console.print(`${publicKey}\n${messages[console.language].keys(files)}\n`);
     return exit.success;
   },
   trust: async ({ operand, console }) => {
     const { added, file } = await bundles.trustKeyFile(operand);
     for (const key of added) console.print(`${key}\n`);
-    console.print(`${words[console.language].trusted(added.length, file)}\n`);
+    console.print(`${messages[console.language].trusted(added.length, file)}\n`);
     return exit.success;
   },
-  sign: async ({ operand, given, console, signal }) => {
-    printSigners(await bundles.addSignature(operand, given.key ?? '', signal), console);
+  sign: async ({ operand, given: args, console, signal }) => {
+    printSigners(await bundles.addSignature(operand, args.key ?? '', signal), console);
     return exit.success;
   },
-  inspect: async ({ operand, given, console, signal }) => {
+  inspect: async ({ operand, given: args, console, signal }) => {
     const bundle = await bundles.inspectBundle(operand, signal);
     const { path, manifest, signers } = bundle;
-    if (given.json) console.print(jsonLine({ type: 'bundle', path, signers, ...manifest }));
+    if (args.json) console.print(jsonLine({ type: 'bundle', path, signers, ...manifest }));
     else {
       console.print(
-        `${path}\nKubernetes ${manifest.kubernetes}\n${manifest.parts.map((part) => `${partLine(part)}\n`).join('')}`,
+        `${path}\nKubernetes ${manifest.kubernetes}\n${manifest.parts.map((part) => `${formatPart(part)}\n`).join('')}`,
       );
       printSigners(bundle, console);
     }
     return exit.success;
   },
-  verify: async ({ operand, given, console, signal }) => {
-    const say = words[console.language];
-    const progress = progressLine(say.hashing, given.json, console);
-    const options = { programs: given.programs, onProgress: progress.at };
+  verify: async ({ operand, given: args, console, signal }) => {
+    const msg = messages[console.language];
+    const progress = progressLine(msg.hashing, args.json, console);
+    const options = { programs: args.programs, onProgress: progress.at };
     const bundle = await bundles.verifyBundle(operand, options, signal).finally(progress.end);
     throwAll(await bundles.signatureProblems(bundle));
     const { path, blobs, bytes, programs, signers } = bundle;
-    if (given.json) console.print(jsonLine({ type: 'verified', path, blobs, bytes, programs, signers }));
+    if (args.json) console.print(jsonLine({ type: 'verified', path, blobs, bytes, programs, signers }));
     else {
-      console.print(`${say.sound(blobs, (bytes / 1e6).toFixed(0))}\n${programs ? say.programs : say.programsVouched}\n`);
+      console.print(`${msg.intact(blobs, (bytes / 1e6).toFixed(0))}\n${programs ? msg.programs : msg.programsTrusted}\n`);
       printSigners(bundle, console);
     }
     return exit.success;
   },
   pack: async (invocation) => {
-    const { given } = invocation;
-    return await pack(invocation, given.out ?? '', given.split);
+    const { given: args } = invocation;
+    return await pack(invocation, args.out ?? '', args.split);
   },
   split: async (invocation) => {
-    const { operand, given } = invocation;
-    return await pack(invocation, given.out ?? operand, given.size);
+    const { operand, given: args } = invocation;
+    return await pack(invocation, args.out ?? operand, args.size);
   },
-  delta: (invocation) => withBase(invocation, bundles.writeDelta),
-  join: (invocation) => withBase(invocation, bundles.joinDelta),
+  delta: (invocation) => packWithBase(invocation, bundles.writeDelta),
+  join: (invocation) => packWithBase(invocation, bundles.joinDelta),
 } satisfies Readonly<Record<string, (invocation: BundleInvocation) => Promise<Exit>>>;
 
-function withBase(invocation: BundleInvocation, write: typeof bundles.writeDelta): Promise<Exit> {
+function packWithBase(invocation: BundleInvocation, write: typeof bundles.writeDelta): Promise<Exit> {
   const { base = '', out = '', split } = invocation.given;
   return pack(invocation, out, split, (from, to, options) => write(from, base, to, options));
 }
 
 async function pack(
-  { operand, given, console, signal }: BundleInvocation,
+  { operand, given: args, console, signal }: BundleInvocation,
   out: string,
   split: string | undefined,
   write = bundles.copyBundle,
 ): Promise<Exit> {
-  const progress = progressLine(words[console.language].writing, given.json, console);
+  const progress = progressLine(messages[console.language].writing, args.json, console);
   try {
     const files = await write(operand, out, {
       signal,
@@ -119,7 +119,7 @@ async function pack(
       ...(split !== undefined && { split: sizeOf(split) }),
     });
     progress.end();
-    console.print(given.json ? jsonLine({ type: 'written', files }) : `${files.join('\n')}\n`);
+    console.print(args.json ? jsonLine({ type: 'written', files }) : `${files.join('\n')}\n`);
     return exit.success;
   } finally {
     progress.end();
@@ -127,11 +127,11 @@ async function pack(
 }
 
 function printSigners({ signers }: bundles.BundleInfo, { language, print }: Console): void {
-  const say = words[language];
-  print(`${signers.length === 0 ? say.unsigned : signers.map(say.signed).join('\n')}\n`);
+  const msg = messages[language];
+  print(`${signers.length === 0 ? msg.unsigned : signers.map(msg.signed).join('\n')}\n`);
 }
 
-const partLine = (part: BundlePart): string =>
+const formatPart = (part: BundlePart): string =>
   [
     padTo(part.kind, 10),
     padTo(part.name, 50),

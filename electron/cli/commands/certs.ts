@@ -18,23 +18,23 @@ import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
-interface Words {
+interface Messages {
   readonly head: readonly string[];
   readonly days: (days: number) => string;
-  readonly here: string;
+  readonly inWorkspace: string;
   readonly signer: Readonly<Record<SeenCertificate['signer'], string>>;
   readonly match: Readonly<Record<Match, string>>;
-  /** Added where it is not valid as long as specified. */
+  /** The suffix for a certificate whose validity period differs from the spec. */
   readonly length: Readonly<Record<Length, string>>;
-  readonly well: (count: number) => string;
+  readonly allValid: (count: number) => string;
   readonly attention: (count: number, days: number) => string;
 }
 
-const words: Readonly<Record<Language, Words>> = {
+const messages: Readonly<Record<Language, Messages>> = {
   en: {
     head: ['until', 'left', 'node', 'certificate', 'signed by', 'workspace'],
     days: (days) => `${days} d`,
-    here: '(workspace)',
+    inWorkspace: '(workspace)',
     signer: {
       kubernetes: 'kubernetes-ca',
       etcd: 'etcd-ca',
@@ -51,14 +51,14 @@ const words: Readonly<Record<Language, Words>> = {
       unreadable: 'NOT A CERTIFICATE',
     },
     length: { 'as-specified': '', shorter: ', SHORTER THAN SPECIFIED', longer: ', LONGER THAN SPECIFIED' },
-    well: (count) => `${count} certificates, no problems`,
+    allValid: (count) => `${count} certificates, no problems`,
     attention: (count, days) =>
       `${count} need attention (!): they differ, are not valid for as long as the spec says, or expire within ${days} days. To renew: barque certs renew`,
   },
   zh: {
     head: ['到期', '剩余', '节点', '证书', '签发者', '与此处比对'],
     days: (days) => `${days} 天`,
-    here: '（工作区）',
+    inWorkspace: '（工作区）',
     signer: {
       kubernetes: 'kubernetes-ca',
       etcd: 'etcd-ca',
@@ -75,51 +75,54 @@ const words: Readonly<Record<Language, Words>> = {
       unreadable: '不是证书',
     },
     length: { 'as-specified': '', shorter: '，有效期短于配置', longer: '，有效期长于配置' },
-    well: (count) => `共 ${count} 个证书，没有异常`,
+    allValid: (count) => `共 ${count} 个证书，没有异常`,
     attention: (count, days) =>
       `${count} 个证书需要处理（!）：不一致、有效期与配置不符，或将在 ${days} 天内到期。续期：barque certs renew`,
   },
 };
 
-/** `barque certs list`: every certificate of the cluster, sorted by expiry. Exit code 1 if one needs attention. `--notify` tells the webhook of those that run out. */
-export const certsList: Command = async ({ arguments: given, console, signal }) => {
-  const days = daysOf(given);
-  const session = await openSession(given, console, false, signal);
+/**
+ * `barque certs list`: lists every certificate of the cluster, sorted by expiry. Exits with 1 if one needs attention. `--notify`
+ * reports expiring certificates to the webhook.
+ */
+export const certsList: Command = async ({ arguments: args, console, signal }) => {
+  const days = parseWithinDays(args);
+  const session = await openSession(args, console, false, signal);
   const { certificates: entries, unreachable, unfinished } = await listCertificates(session, signal);
   const now = Date.now();
-  const unmet = entries.filter((entry) => needsAttention(entry, now, days));
-  if (given.json) console.print(jsonLine({ type: 'certificates', certificates: entries }));
+  const flagged = entries.filter((entry) => needsAttention(entry, now, days));
+  if (args.json) console.print(jsonLine({ type: 'certificates', certificates: entries }));
   else {
-    console.print(certificatesTable(entries, now, days, words[console.language]));
-    const say = words[console.language];
-    console.print(`${unmet.length === 0 ? say.well(entries.length) : say.attention(unmet.length, days)}\n`);
+    console.print(formatCertificates(entries, now, days, messages[console.language]));
+    const msg = messages[console.language];
+    console.print(`${flagged.length === 0 ? msg.allValid(entries.length) : msg.attention(flagged.length, days)}\n`);
   }
   if (unfinished !== undefined) warn(console, problem('certificates.renewal-unfinished', { begun: unfinished }));
   console.problems(unreachable);
-  if (given.notify) await notifyOfExpiry(session, entries, { withinDays: days, language: console.language }, signal);
-  return unmet.length === 0 && unreachable.length === 0 ? exit.success : exit.failed;
+  if (args.notify) await notifyOfExpiry(session, entries, { withinDays: days, language: console.language }, signal);
+  return flagged.length === 0 && unreachable.length === 0 ? exit.success : exit.failed;
 };
 
-function daysOf({ within = '30' }: Arguments): number {
+function parseWithinDays({ within = '30' }: Arguments): number {
   if (!/^\d{1,5}$/.test(within)) throw wrongValue(`--within ${within}`, { en: 'a number of days', zh: '天数' });
   return Number(within);
 }
 
-function certificatesTable(entries: readonly InventoryEntry[], now: number, days: number, say: Words): string {
+function formatCertificates(entries: readonly InventoryEntry[], now: number, days: number, msg: Messages): string {
   const rows = entries.map((entry) => {
     const { certificate, host, path, match } = entry;
-    const until = certificate?.notAfter.slice(0, 10) ?? '-';
-    const left = certificate === undefined ? '-' : say.days(daysLeft(certificate, now));
-    const signer = certificate === undefined ? '-' : say.signer[certificate.signer];
-    const mark = needsAttention(entry, now, days) ? '! ' : '  ';
+    const expiry = certificate?.notAfter.slice(0, 10) ?? '-';
+    const remaining = certificate === undefined ? '-' : msg.days(daysLeft(certificate, now));
+    const signer = certificate === undefined ? '-' : msg.signer[certificate.signer];
+    const marker = needsAttention(entry, now, days) ? '! ' : '  ';
     return [
-      `${mark}${until}`,
-      left,
-      host ?? say.here,
+      `${marker}${expiry}`,
+      remaining,
+      host ?? msg.inWorkspace,
       path,
       signer,
-      `${say.match[match]}${say.length[certificate?.length ?? 'as-specified']}`,
+      `${msg.match[match]}${msg.length[certificate?.length ?? 'as-specified']}`,
     ];
   });
-  return tableOf([say.head.map((word, i) => (i === 0 ? `  ${word}` : word)), ...rows]);
+  return tableOf([msg.head.map((word, i) => (i === 0 ? `  ${word}` : word)), ...rows]);
 }

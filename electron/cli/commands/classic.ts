@@ -5,7 +5,7 @@ import { missing } from '../arguments.ts';
 import { exit } from '../exit.ts';
 import type { Command } from './command.ts';
 
-/** `barque classic`: writes the procedure of 2018 for the nodes of a spec. Contacts no host. */
+/** `barque classic`: writes the manual Kubernetes 1.10 procedure for the nodes of a spec. Contacts no host. */
 export const classic: Command = async ({ arguments: { file, to }, console }) => {
   if (file === undefined || to === undefined) throw missing('-f SPEC --to DIR', '-f 配置 --to 目录');
   const { spec } = await readSpec(file);

@@ -2,7 +2,7 @@ import type { Arguments } from '../arguments.ts';
 import type { Console } from '../console.ts';
 import type { Exit } from '../exit.ts';
 
-/** The arguments of a command. */
+/** Everything that a command receives. */
 export interface Invocation {
   readonly arguments: Arguments;
   readonly console: Console;

@@ -6,13 +6,13 @@ import { exit, type Exit } from '../exit.ts';
 
 /** `barque completion SHELL`: prints the completion script for a shell. */
 export function completion(
-  { operands: [asked] }: Given,
+  { operands: [shellName] }: Given,
   console: Console,
   definitions: readonly CommandDefinition[],
 ): Promise<Exit> {
-  const shell = shells.find((one) => one === asked);
-  if (asked === undefined) return Promise.reject(missing(shells.join('|')));
-  if (shell === undefined) return Promise.reject(wrongValue(asked, shells.join(' | ')));
+  const shell = shells.find((one) => one === shellName);
+  if (shellName === undefined) return Promise.reject(missing(shells.join('|')));
+  if (shell === undefined) return Promise.reject(wrongValue(shellName, shells.join(' | ')));
   console.print(completionScript(shell, definitions, console.language));
   return Promise.resolve(exit.success);
 }

@@ -10,16 +10,16 @@ import { planLine } from './plan.ts';
 
 /** `--dry-run`: prints what a request would do, and changes nothing. */
 export async function dryRun(
-  { arguments: given, console, signal }: Invocation,
+  { arguments: args, console, signal }: Invocation,
   session: Session,
-  asked: AnyRequest,
+  baseRequest: AnyRequest,
 ): Promise<Exit> {
-  const request = given['skip-backup'] ? withoutBackup(asked) : asked;
-  const result = await planRun({ ...session, request, allowUnsigned: given['allow-unsigned'] }, {}, signal);
+  const request = args['skip-backup'] ? withoutBackup(baseRequest) : baseRequest;
+  const result = await planRun({ ...session, request, allowUnsigned: args['allow-unsigned'] }, {}, signal);
   const { language } = console;
   console.warnings(result.warnings);
-  if (given.json) console.print(jsonLine(planLine(result)));
-  else if (given.markdown) {
+  if (args.json) console.print(jsonLine(planLine(result)));
+  else if (args.markdown) {
     const practice = session.workspace.cluster.practice === true;
     console.print(changeRequest({ ...result, operation: request.operation, cluster: result.plan.cluster, practice }));
   } else console.print([...result.notes.map((note) => note[language]), ...changeList(result.changes, language), ''].join('\n'));

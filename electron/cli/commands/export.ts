@@ -8,41 +8,41 @@ import { sessionOptions } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
-const words = {
+const messages = {
   en: {
     written: (path: string, size: number) => `${path} (${size} bytes)`,
     notHealthy: (result: string) => `${result} The report says so on its first page; barque status has the details.`,
     keys: 'It contains private keys: anybody who has them can become administrator of the cluster.',
-    open: 'It is not encrypted. To encrypt it, use --new-passphrase FILE.',
+    unencrypted: 'It is not encrypted. To encrypt it, use --new-passphrase FILE.',
     noKeys: 'It contains no private keys (--keys adds them).',
   },
   zh: {
     written: (path: string, size: number) => `${path}（${size} 字节）`,
     notHealthy: (result: string) => `${result}报告首页已注明；详情请执行 barque status。`,
     keys: '其中包含私钥：持有者可以成为集群管理员。',
-    open: '未加密：使用 --new-passphrase 文件 可加密。',
+    unencrypted: '未加密：使用 --new-passphrase 文件 可加密。',
     noKeys: '其中不含私钥（--keys 可加入）。',
   },
 };
 
-/** `barque export`: checks the cluster, and writes everything that the operator takes away into one zip, whatever the result. */
-export const exportCommand: Command = async ({ arguments: given, console, signal }) => {
-  const { to, keys, owner, customer, project, 'new-passphrase': file } = given;
+/** `barque export`: checks the cluster's health, then writes the handover archive (a zip) even if the cluster is unhealthy. */
+export const exportCommand: Command = async ({ arguments: args, console, signal }) => {
+  const { to, keys, owner, customer, project, 'new-passphrase': file } = args;
   const passphrase = file === undefined ? undefined : { file };
-  const options = sessionOptions(given, console, false, signal);
+  const options = sessionOptions(args, console, false, signal);
   const cluster = await clusterAt(options.location, false);
   const health = await healthForDocument(cluster, await prepareOperator(cluster.workspace, options, signal), signal);
   const { path, size } = await exportArchive(cluster, { to, keys, owner, customer, project, passphrase, health }, signal);
   if (!isSeenHealthy(health)) {
     const result = healthResult(health, { at: health.at, offset: -new Date().getTimezoneOffset() }, console.language);
-    console.note(words[console.language].notHealthy(result));
+    console.note(messages[console.language].notHealthy(result));
   }
-  if (given.json) {
-    console.print(jsonLine({ type: 'export', path, size, keys: given.keys, encrypted: passphrase !== undefined }));
+  if (args.json) {
+    console.print(jsonLine({ type: 'export', path, size, keys: args.keys, encrypted: passphrase !== undefined }));
     return exit.success;
   }
-  const say = words[console.language];
-  const notes = given.keys ? [say.keys, ...(passphrase === undefined ? [say.open] : [])] : [say.noKeys];
-  console.print([say.written(path, size), ...notes, ''].join('\n'));
+  const msg = messages[console.language];
+  const notes = args.keys ? [msg.keys, ...(passphrase === undefined ? [msg.unencrypted] : [])] : [msg.noKeys];
+  console.print([msg.written(path, size), ...notes, ''].join('\n'));
   return exit.success;
 };

@@ -16,24 +16,24 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-const silent = () => undefined;
-const nobody = () => Promise.reject(new Error('asked'));
+const noop = () => undefined;
+const rejectPrompt = () => Promise.reject(new Error('unexpected prompt'));
 const console: Console = {
-  ...{ language: 'en', interactive: false, print: silent, note: silent, problems: silent, warnings: silent },
-  ...{ confirm: nobody, secret: nobody, line: nobody, lines: nobody },
+  ...{ language: 'en', interactive: false, print: noop, note: noop, problems: noop, warnings: noop },
+  ...{ confirm: rejectPrompt, secret: rejectPrompt, line: rejectPrompt, lines: rejectPrompt },
 };
 
-test('images of a bundle without a trusted signature are only pushed if that is allowed: others will run them', async () => {
+test('pushes the images of an untrusted bundle only with --allow-unsigned', async () => {
   const [file, bundle] = [join(folder, 'cluster.yaml'), join(folder, 'bundle')];
-  // nobody listens on port 1
+  // nothing listens on port 1
   const registry = 'registry: { kind: external, address: 127.0.0.1, port: 1, project: k8s, plainHttp: true }\n';
   await writeFile(file, `${exampleSpec('three-masters-one-worker')}\n${registry}`);
   await makePracticeBundle(bundle);
-  const codes = (...more: string[]) =>
+  const problemCodes = (...more: string[]) =>
     imagesPush({ arguments: given('images', 'push', '-f', file, '-b', bundle, ...more), console, signal }).then(
       () => [],
       (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code }) => code) : [String(error)]),
     );
-  expect(await codes()).toEqual(['bundle.unsigned']);
-  expect(await codes('--allow-unsigned')).toEqual(['check.registry']);
+  expect(await problemCodes()).toEqual(['bundle.unsigned']);
+  expect(await problemCodes('--allow-unsigned')).toEqual(['check.registry']);
 });

@@ -9,7 +9,7 @@ import { openSession } from '../session.ts';
 import { progressLine } from './bundle-progress.ts';
 import type { Command } from './command.ts';
 
-const words = {
+const messages = {
   en: {
     pushing: 'pushing',
     pushed: (images: number, registry: string, sent: string, present: string) =>
@@ -22,26 +22,26 @@ const words = {
   },
 };
 
-/** `barque images push`: puts the images of a bundle into the registry of the spec. */
-export const imagesPush: Command = async ({ arguments: given, console, signal }) => {
-  if (given.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
-  const session = await openSession(given, console, true, signal);
-  const say = words[console.language];
-  const progress = progressLine(say.pushing, given.json, console);
-  const select = (images: readonly ImagePart[]) => chosen(images, given.image);
-  const request = { bundle: given.bundle, allowUnsigned: given['allow-unsigned'], select, onProgress: progress.at };
+/** `barque images push`: pushes the images of a bundle to the spec's registry. */
+export const imagesPush: Command = async ({ arguments: args, console, signal }) => {
+  if (args.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  const session = await openSession(args, console, true, signal);
+  const msg = messages[console.language];
+  const progress = progressLine(msg.pushing, args.json, console);
+  const select = (images: readonly ImagePart[]) => selectImages(images, args.image);
+  const request = { bundle: args.bundle, allowUnsigned: args['allow-unsigned'], select, onProgress: progress.at };
   const result = await pushBundleImages(session, request, signal).finally(progress.end);
   if (result === undefined) throw missing('registry.kind: external, in the spec', '配置中的 registry.kind: external');
   const { registry, pushed } = result;
   const megabytes = (bytes: number) => (bytes / 1e6).toFixed(1);
-  const place = `${authority(registry)}/${registry.project}`;
-  if (given.json) console.print(jsonLine({ type: 'pushed', ...pushed }));
-  else console.print(`${say.pushed(pushed.images, place, megabytes(pushed.sent), megabytes(pushed.present))}\n`);
+  const destination = `${authority(registry)}/${registry.project}`;
+  if (args.json) console.print(jsonLine({ type: 'pushed', ...pushed }));
+  else console.print(`${msg.pushed(pushed.images, destination, megabytes(pushed.sent), megabytes(pushed.present))}\n`);
   return exit.success;
 };
 
-/** The images with these names, or all of them. @throws {ProblemError} if the bundle lacks one */
-function chosen(images: readonly ImagePart[], names: readonly string[]): readonly ImagePart[] {
+/** Selects the named images, or all of them. @throws {ProblemError} if one is missing from the bundle */
+function selectImages(images: readonly ImagePart[], names: readonly string[]): readonly ImagePart[] {
   if (names.length === 0) return images;
   const wanted = names.map((name) => {
     const reference = readReference(name);

@@ -7,13 +7,13 @@ import { createWorkspace } from '../../engine/workspace/workspace.ts';
 import { main } from '../main.ts';
 
 const key = 'AAAAC3NzaC1lZDI1NTE5AAAAIOMqqnkVzrm0SdG6UOoqKLsabgH5C9okWi0dh2l9GKJl';
-const print = 'SHA256:+DiY3wvvV6TuJJhbpZisF/zLDA0zPMSvHdkr4UvCOqU';
+const fingerprint = 'SHA256:+DiY3wvvV6TuJJhbpZisF/zLDA0zPMSvHdkr4UvCOqU';
 let dir = '';
-let demo = '';
+let workspaceDir = '';
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-cli-known-'));
-  demo = join(dir, 'demo.barque');
-  await createWorkspace(demo, 'demo', { spec: exampleSpec('three-in-one') });
+  workspaceDir = join(dir, 'demo.barque');
+  await createWorkspace(workspaceDir, 'demo', { spec: exampleSpec('three-in-one') });
 });
 afterEach(() => rm(dir, { recursive: true }));
 
@@ -22,7 +22,7 @@ async function barque(...argv: string[]) {
   const onOut = vi.spyOn(process.stdout, 'write').mockImplementation((text) => ((out += String(text)), true));
   const onErr = vi.spyOn(process.stderr, 'write').mockImplementation(() => true);
   try {
-    return { exit: await main(['known-hosts', ...argv, '-w', demo], { LANG: 'C' }), out };
+    return { exit: await main(['known-hosts', ...argv, '-w', workspaceDir], { LANG: 'C' }), out };
   } finally {
     onOut.mockRestore();
     onErr.mockRestore();
@@ -39,11 +39,11 @@ test('host keys can be imported, listed by host name, exported and removed', asy
   });
   const { keys } = JSON.parse((await barque('list', '--json')).out) as { keys: unknown };
   expect(keys).toEqual([
-    { host: `[${address}]:22`, type: 'ssh-ed25519', fingerprint: print },
-    { type: 'ssh-ed25519', fingerprint: print },
+    { host: `[${address}]:22`, type: 'ssh-ed25519', fingerprint },
+    { type: 'ssh-ed25519', fingerprint },
   ]);
   expect((await barque('list')).out).toContain('(hashed)');
-  expect((await barque('export')).out).toBe(await readFile(join(demo, 'known_hosts'), 'utf8'));
+  expect((await barque('export')).out).toBe(await readFile(join(workspaceDir, 'known_hosts'), 'utf8'));
   expect((await barque('export', '--to', from)).out).toContain('2 host keys added');
   expect((await barque('remove', '10.9.9.9')).exit).toBe(0);
   expect((await barque('remove', '10.9.9.9')).exit).toBe(1);
@@ -51,8 +51,8 @@ test('host keys can be imported, listed by host name, exported and removed', asy
   expect((await barque('import')).exit).toBe(64);
 });
 
-test('a host with another known key keeps it, and the exit code reports the conflict', async () => {
-  await writeFile(join(demo, 'known_hosts'), `10.0.0.1 ssh-ed25519 ${key.replace('GKJl', 'AAAA')}\n`);
+test('import keeps the known key of a host on a conflict, and exits with 1', async () => {
+  await writeFile(join(workspaceDir, 'known_hosts'), `10.0.0.1 ssh-ed25519 ${key.replace('GKJl', 'AAAA')}\n`);
   await writeFile(join(dir, 'from'), `10.0.0.1 ssh-ed25519 ${key}\n`);
   const { exit, out } = await barque('import', join(dir, 'from'));
   expect(exit).toBe(1);

@@ -6,7 +6,7 @@ import { givenWorkspace } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
-const words = {
+const messages = {
   en: {
     hashed: '(hashed)',
     imported: (added: number, known: number, skipped: number) =>
@@ -29,44 +29,44 @@ const words = {
 };
 
 /** `barque known-hosts list`: the trusted host keys. Hashed names are shown if they belong to hosts of the spec. */
-export const knownHostsList: Command = async ({ arguments: given, console }) => {
-  const keys = await listHostKeys(await givenWorkspace(given));
-  if (given.json) console.print(jsonLine({ type: 'known-hosts', keys }));
+export const knownHostsList: Command = async ({ arguments: args, console }) => {
+  const keys = await listHostKeys(await givenWorkspace(args));
+  if (args.json) console.print(jsonLine({ type: 'known-hosts', keys }));
   else
-    for (const { host = words[console.language].hashed, type, fingerprint } of keys)
+    for (const { host = messages[console.language].hashed, type, fingerprint } of keys)
       console.print(`${padTo(host, 24)} ${padTo(type, 20)} ${fingerprint}\n`);
   return exit.success;
 };
 
 /** `barque known-hosts import FILE`: exit code 1 if a host has another known key. */
-export const knownHostsImport: Command = async ({ arguments: given, console }) => {
-  const from = given.operand;
+export const knownHostsImport: Command = async ({ arguments: args, console }) => {
+  const from = args.operand;
   if (from === undefined) throw missing('FILE', '文件');
-  const say = words[console.language];
-  // also before the first contact, so that no key has to be trusted unseen
-  const workspace = await givenWorkspace(given, true);
+  const msg = messages[console.language];
+  // may create the workspace, so that keys can be pinned before the first connection
+  const workspace = await givenWorkspace(args, true);
   const { added, known, skipped, conflicts } = await importHostKeys(workspace, from);
-  if (given.json) console.print(jsonLine({ type: 'imported', added, known, skipped, conflicts }));
-  else console.print([say.imported(added, known, skipped), ...conflicts.map(say.conflict), ''].join('\n'));
+  if (args.json) console.print(jsonLine({ type: 'imported', added, known, skipped, conflicts }));
+  else console.print([msg.imported(added, known, skipped), ...conflicts.map(msg.conflict), ''].join('\n'));
   return conflicts.length === 0 ? exit.success : exit.failed;
 };
 
 /** `barque known-hosts export [--to FILE]`: prints the host keys, or adds them to a file. */
-export const knownHostsExport: Command = async ({ arguments: given, console }) => {
-  const workspace = await givenWorkspace(given);
-  if (given.to === undefined) console.print((await hostKeyLines(workspace)).map((line) => `${line}\n`).join(''));
-  else console.print(`${words[console.language].exported(await exportHostKeys(workspace, given.to), given.to)}\n`);
+export const knownHostsExport: Command = async ({ arguments: args, console }) => {
+  const workspace = await givenWorkspace(args);
+  if (args.to === undefined) console.print((await hostKeyLines(workspace)).map((line) => `${line}\n`).join(''));
+  else console.print(`${messages[console.language].exported(await exportHostKeys(workspace, args.to), args.to)}\n`);
   return exit.success;
 };
 
 /** `barque known-hosts remove ADDRESS[:PORT]`. */
-export const knownHostsRemove: Command = async ({ arguments: given, console }) => {
-  const asked = given.operand;
-  if (asked === undefined) throw missing('ADDRESS[:PORT]', '地址[:端口]');
-  const [, address, port = '22'] = /^\[?([^\s:[\]]+)\]?(?::(\d{1,5}))?$/.exec(asked) ?? [];
-  if (address === undefined) throw wrongValue(asked, { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' });
-  const removed = await removeHostKey(await givenWorkspace(given), { address, port });
-  const say = words[console.language];
-  console.print(`${removed ? say.removed(asked) : say.unknown(asked)}\n`);
+export const knownHostsRemove: Command = async ({ arguments: args, console }) => {
+  const host = args.operand;
+  if (host === undefined) throw missing('ADDRESS[:PORT]', '地址[:端口]');
+  const [, address, port = '22'] = /^\[?([^\s:[\]]+)\]?(?::(\d{1,5}))?$/.exec(host) ?? [];
+  if (address === undefined) throw wrongValue(host, { en: 'ADDRESS[:PORT]', zh: '地址[:端口]' });
+  const removed = await removeHostKey(await givenWorkspace(args), { address, port });
+  const msg = messages[console.language];
+  console.print(`${removed ? msg.removed(host) : msg.unknown(host)}\n`);
   return removed ? exit.success : exit.failed;
 };

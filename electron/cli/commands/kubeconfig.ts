@@ -7,22 +7,22 @@ import { jsonLine } from '../json-lines.ts';
 
 const defaultDays = 90;
 
-const words = {
+const messages = {
   en: (path: string, until: string) =>
     `${path}: valid until ${until}. It contains a private key and cannot be revoked before then.`,
   zh: (path: string, until: string) => `${path}：有效期至 ${until}。其中包含私钥，到期之前无法吊销。`,
 };
 
 /** `barque kubeconfig --user NAME [--group GROUP]... [--days N]`: creates a kubeconfig for a user. Contacts no host. */
-export const kubeconfig: Command = async ({ arguments: given, console, signal }) => {
-  const { user, group: groups } = given;
+export const kubeconfig: Command = async ({ arguments: args, console, signal }) => {
+  const { user, group: groups } = args;
   if (user === undefined) throw missing('--user NAME', '--user 名称');
-  const days = Number(given.days ?? defaultDays);
-  if (Number.isNaN(days)) throw wrongValue(`--days ${given.days ?? ''}`, { en: 'a number of days', zh: '天数' });
-  const open = () => openSession(given, console, false, signal);
+  const days = Number(args.days ?? defaultDays);
+  if (Number.isNaN(days)) throw wrongValue(`--days ${args.days ?? ''}`, { en: 'a number of days', zh: '天数' });
+  const open = () => openSession(args, console, false, signal);
   const { path, notAfter } = await createKubeconfig(open, { user, groups, days }, console.warnings);
   const until = notAfter.toISOString();
-  if (given.json) console.print(jsonLine({ type: 'kubeconfig', path, user, groups, notAfter: until }));
-  else console.print(`${words[console.language](path, until)}\n`);
+  if (args.json) console.print(jsonLine({ type: 'kubeconfig', path, user, groups, notAfter: until }));
+  else console.print(`${messages[console.language](path, until)}\n`);
   return exit.success;
 };

@@ -12,76 +12,82 @@ import type { Command, Invocation } from './command.ts';
 import { dryRun } from './dry-run.ts';
 import { askName, runInTerminal } from './run.ts';
 
-/** Makes a request from a command's arguments. `now` is the time in the format of a backup's name. @throws {UsageError} */
-export type RequestMaker = (given: Arguments, now: string) => AnyRequest;
+/** Builds a request from a command's arguments. `now` is the time, formatted like a backup's name. @throws {UsageError} */
+export type RequestMaker = (args: Arguments, now: string) => AnyRequest;
 
-/** The command of an operation. If its request has a `cluster`, the operator is asked for the cluster's name. */
+/** Creates the command of an operation. If its request has a `cluster`, the operator must confirm the cluster's name. */
 export const operationCommand =
-  (requestOf: RequestMaker): Command =>
+  (buildRequest: RequestMaker): Command =>
   async (invocation) => {
-    const { arguments: given, console, signal } = invocation;
-    let request = requestOf(given, nameAt(new Date()));
-    const until = untilOf(given.until);
-    if (given.markdown && !given['dry-run']) throw missing('--dry-run');
-    const session = await openSession(given, console, false, signal);
-    if ('cluster' in request) request = { ...request, cluster: await confirmedName(invocation, session, request) };
-    return given['dry-run'] ? dryRun(invocation, session, request) : runInTerminal(invocation, session, request, { until });
+    const { arguments: args, console, signal } = invocation;
+    let request = buildRequest(args, nameAt(new Date()));
+    const until = untilOf(args.until);
+    if (args.markdown && !args['dry-run']) throw missing('--dry-run');
+    const session = await openSession(args, console, false, signal);
+    if ('cluster' in request) request = { ...request, cluster: await confirmClusterName(invocation, session, request) };
+    return args['dry-run'] ? dryRun(invocation, session, request) : runInTerminal(invocation, session, request, { until });
   };
 
-/** The cluster's name as the operator types it, if the operation asks for that. A dry run asks nothing. */
-async function confirmedName(invocation: Invocation, { spec: { name } }: Session, request: AnyRequest): Promise<string> {
+/** Prompts for the cluster's name if the operation requires that confirmation. A dry run does not prompt. */
+async function confirmClusterName(invocation: Invocation, { spec: { name } }: Session, request: AnyRequest): Promise<string> {
   const { confirmByName } = operationOf(request);
   if (confirmByName === undefined) return '';
   return invocation.arguments['dry-run'] ? name : askName(invocation, confirmByName.prompt(name));
 }
 
-/** `barque repair`: by default with the bundle that was deployed. */
+/** `barque repair`: uses the deployed bundle by default. */
 export const repair: Command = async (invocation) => {
-  const { arguments: given, console, signal } = invocation;
-  const session = await openSession(given, console, false, signal);
+  const { arguments: args, console, signal } = invocation;
+  const session = await openSession(args, console, false, signal);
   const request = await repairRequest(session.workspace, {
-    bundle: given.bundle,
-    nodes: given.node,
-    discardEdits: given['discard-edits'],
+    bundle: args.bundle,
+    nodes: args.node,
+    discardEdits: args['discard-edits'],
   });
-  return given['dry-run'] ? dryRun(invocation, session, request) : runInTerminal(invocation, session, request);
+  return args['dry-run'] ? dryRun(invocation, session, request) : runInTerminal(invocation, session, request);
 };
 
-/** `barque node replace`: the lost nodes leave, then the hosts that their rows in the spec name now join. Given again, it goes on. */
+/**
+ * `barque node replace`: removes the lost nodes, then joins the hosts that the spec now lists under their names. Rerunning the
+ * command resumes it.
+ */
 export const nodeReplace: Command = async (invocation) => {
-  const { arguments: given, console, signal } = invocation;
-  const { operand, bundle } = given;
+  const { arguments: args, console, signal } = invocation;
+  const { operand, bundle } = args;
   if (operand === undefined) throw missing('NODE', '节点');
   if (bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
-  const session = await openSession(given, console, false, signal);
-  const options = { ...session, allowUnsigned: given['allow-unsigned'] };
+  const session = await openSession(args, console, false, signal);
+  const options = { ...session, allowUnsigned: args['allow-unsigned'] };
   for await (const { request, reach, isLast } of replacementRuns(options, operand.split(','), bundle, signal)) {
-    const end = await runInTerminal(invocation, { ...session, reach }, request, {
+    const exitCode = await runInTerminal(invocation, { ...session, reach }, request, {
       isOneOfSeveral: !isLast,
     });
-    if (end !== exit.success) return end;
+    if (exitCode !== exit.success) return exitCode;
   }
   return exit.success;
 };
 
-/** `barque restore`. With an earlier bundle the cluster is first reset and deployed in that version; given again, it goes on. */
+/**
+ * `barque restore`. With an earlier bundle, the cluster is first reset and redeployed in that version. Rerunning the command
+ * resumes it.
+ */
 export const restore: Command = async (invocation) => {
-  const { arguments: given, console, signal } = invocation;
-  const { operand, bundle } = given;
+  const { arguments: args, console, signal } = invocation;
+  const { operand, bundle } = args;
   if (operand === undefined) throw missing('BACKUP', '备份');
-  const asked = { operation: 'restore', backup: basename(operand), ordered: nameAt(new Date()), cluster: '' } as const;
-  if (bundle === undefined) return operationCommand(() => asked)(invocation);
-  const session = await openSession(given, console, false, signal);
-  const named = { ...asked, cluster: await confirmedName(invocation, session, asked) };
-  const { runs, notices } = await wayBack({ ...session, allowUnsigned: given['allow-unsigned'] }, named, bundle, signal);
+  const unconfirmed = { operation: 'restore', backup: basename(operand), ordered: nameAt(new Date()), cluster: '' } as const;
+  if (bundle === undefined) return operationCommand(() => unconfirmed)(invocation);
+  const session = await openSession(args, console, false, signal);
+  const confirmed = { ...unconfirmed, cluster: await confirmClusterName(invocation, session, unconfirmed) };
+  const { runs, notices } = await wayBack({ ...session, allowUnsigned: args['allow-unsigned'] }, confirmed, bundle, signal);
   console.problems(notices);
-  for (const [at, { request, ...spec }] of runs.entries()) {
+  for (const [index, { request, ...spec }] of runs.entries()) {
     // the later runs can be planned only after the first
-    if (given['dry-run']) return dryRun(invocation, { ...session, ...spec }, request);
-    const end = await runInTerminal(invocation, { ...session, ...spec }, request, {
-      isOneOfSeveral: at < runs.length - 1,
+    if (args['dry-run']) return dryRun(invocation, { ...session, ...spec }, request);
+    const exitCode = await runInTerminal(invocation, { ...session, ...spec }, request, {
+      isOneOfSeveral: index < runs.length - 1,
     });
-    if (end !== exit.success) return end;
+    if (exitCode !== exit.success) return exitCode;
   }
   return exit.success;
 };

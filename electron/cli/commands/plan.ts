@@ -14,28 +14,28 @@ import { type JsonLine, jsonLine } from '../json-lines.ts';
  * `barque plan`: prints every phase and step with the content or diff of each file and the arguments of each command, or a
  * runbook of them. Changes nothing on any host.
  */
-export const plan: Command = async ({ arguments: given, console, signal }) => {
-  if (given.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
-  const session = await openSession(given, console, true, signal);
-  const request = await applyRequest(session.workspace, given.bundle, given['discard-edits']);
-  const result = await planRun({ ...session, request, allowUnsigned: given['allow-unsigned'] }, {}, signal);
+export const plan: Command = async ({ arguments: args, console, signal }) => {
+  if (args.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  const session = await openSession(args, console, true, signal);
+  const request = await applyRequest(session.workspace, args.bundle, args['discard-edits']);
+  const result = await planRun({ ...session, request, allowUnsigned: args['allow-unsigned'] }, {}, signal);
   console.warnings(result.warnings);
   const { language } = console;
   const practice = session.workspace.cluster.practice === true;
   if (!practice) warnOfEndOfLife(console, session.spec.kubernetes.version);
-  if (given.json) console.print(jsonLine(planLine(result)));
-  else if (given.shell) console.print(runbookShell(result.plan, language, result.steps, practice));
-  else if (given.markdown) console.print(runbookMarkdown({ name: result.plan.cluster, practice }, result.steps, language));
+  if (args.json) console.print(jsonLine(planLine(result)));
+  else if (args.shell) console.print(runbookShell(result.plan, language, result.steps, practice));
+  else if (args.markdown) console.print(runbookMarkdown({ name: result.plan.cluster, practice }, result.steps, language));
   else console.print(planText(result, language));
   return exit.success;
 };
 
-export function planLine({ plan: { cluster, kubernetes, steps }, steps: compared, diffs: all }: PlanResult): JsonLine {
-  const planned = new Map(compared.map((step) => [step.id, step]));
-  const whole = steps.flatMap(({ id, needs, skippable, priority, resources }) => {
-    const step = planned.get(id);
-    const diffs = all.get(id)?.map(({ state, detail }) => ({ state, detail }));
+export function planLine({ plan: { cluster, kubernetes, steps }, steps: diffedSteps, diffs: diffsByStep }: PlanResult): JsonLine {
+  const stepsById = new Map(diffedSteps.map((step) => [step.id, step]));
+  const fullSteps = steps.flatMap(({ id, needs, skippable, priority, resources }) => {
+    const step = stepsById.get(id);
+    const diffs = diffsByStep.get(id)?.map(({ state, detail }) => ({ state, detail }));
     return step ? [{ ...step, needs, skippable, priority, resources, judgements: diffs }] : [];
   });
-  return { type: 'plan', cluster, kubernetes, steps: whole };
+  return { type: 'plan', cluster, kubernetes, steps: fullSteps };
 }

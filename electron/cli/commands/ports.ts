@@ -6,19 +6,19 @@ import { jsonLine } from '../json-lines.ts';
 import { givenSpec } from '../session.ts';
 import type { Command } from './command.ts';
 
-/** `barque ports`: the connections that the firewalls of a site must let through, as a table or as a workbook. */
-export const ports: Command = async ({ arguments: given, console }) => {
+/** `barque ports`: lists the connections that the site's firewalls must allow, as a table or as a workbook. */
+export const ports: Command = async ({ arguments: args, console }) => {
   const { language } = console;
-  const spec = await givenSpec(given);
+  const spec = await givenSpec(args);
   const { title, head, rows } = connectionSheet(spec, language);
-  if (given.to !== undefined) await exportSheet({ title, head, rows }, given.to);
-  if (given.json) {
+  if (args.to !== undefined) await exportSheet({ title, head, rows }, args.to);
+  if (args.json) {
     const addresses = (ends: readonly { readonly addresses: readonly string[] }[]) => ends.flatMap((end) => end.addresses);
     const connections = connectionsOf(spec).map(({ from, to, protocol, port, why }) => {
       return { from: addresses(from), to: addresses(to), protocol, port, why: why[language] };
     });
     console.print(jsonLine({ type: 'ports', connections }));
-  } else if (given.to === undefined) console.print(tableOf([head, ...rows.map((row) => row.map(String))]));
-  else console.print(`${given.to}\n`);
+  } else if (args.to === undefined) console.print(tableOf([head, ...rows.map((row) => row.map(String))]));
+  else console.print(`${args.to}\n`);
   return exit.success;
 };

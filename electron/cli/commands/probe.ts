@@ -6,28 +6,30 @@ import { givenSpec, openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
-const words = {
+const messages = {
   en: {
     written: (path: string, hosts: number) =>
       `${path}: describes ${hosts} hosts. On a machine with internet, run: barque bundle build --for ${path} -o site.barque`,
-    sound: 'The bundle has everything that these hosts need.',
+    complete: 'The bundle has everything that these hosts need.',
     remedy: 'This command builds a complete bundle:',
   },
   zh: {
     written: (path: string, hosts: number) =>
       `${path}：${hosts} 台主机的信息。在有互联网的一侧执行：barque bundle build --for ${path} -o site.barque`,
-    sound: '离线包包含这些主机所需的全部内容。',
+    complete: '离线包包含这些主机所需的全部内容。',
     remedy: '以下命令可制作满足要求的离线包：',
   },
 };
 
 /** `barque probe`: writes the properties of the hosts into a file for building a bundle. Changes nothing on them. */
-export const probe: Command = async ({ arguments: given, console, signal }) => {
-  const found = await probeHosts(await openSession(given, console, true, signal), given.to, signal);
-  if (given.json) console.print(jsonLine({ type: 'inventory', ...found }));
+export const probe: Command = async ({ arguments: args, console, signal }) => {
+  const inventory = await probeHosts(await openSession(args, console, true, signal), args.to, signal);
+  if (args.json) console.print(jsonLine({ type: 'inventory', ...inventory }));
   else
     console.print(
-      given.to === undefined ? inventoryText(found) : `${words[console.language].written(given.to, found.hosts.length)}\n`,
+      args.to === undefined
+        ? inventoryText(inventory)
+        : `${messages[console.language].written(args.to, inventory.hosts.length)}\n`,
     );
   return exit.success;
 };
@@ -35,22 +37,22 @@ export const probe: Command = async ({ arguments: given, console, signal }) => {
 /**
  * `barque doctor`: checks whether a bundle can install a spec on these hosts, which are probed or described by an inventory file.
  */
-export const doctor: Command = async ({ arguments: given, console, signal }) => {
-  if (given.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
-  const probed = async () => {
-    const session = await openSession(given, console, true, signal);
+export const doctor: Command = async ({ arguments: args, console, signal }) => {
+  if (args.bundle === undefined) throw missing('-b BUNDLE', '-b 离线包');
+  const probeSite = async () => {
+    const session = await openSession(args, console, true, signal);
     return { spec: session.spec, inventory: await probeHosts(session, undefined, signal) };
   };
   const site =
-    given.inventory === undefined
-      ? await probed()
-      : { spec: await givenSpec(given), inventory: await readInventory(given.inventory) };
-  const { problems, remedy } = await diagnoseBundle(given.bundle, site, signal);
-  if (given.json) console.print(jsonLine({ type: 'doctor', problems, remedy }));
-  else if (problems.length === 0) console.print(`${words[console.language].sound}\n`);
+    args.inventory === undefined
+      ? await probeSite()
+      : { spec: await givenSpec(args), inventory: await readInventory(args.inventory) };
+  const { problems, remedy } = await diagnoseBundle(args.bundle, site, signal);
+  if (args.json) console.print(jsonLine({ type: 'doctor', problems, remedy }));
+  else if (problems.length === 0) console.print(`${messages[console.language].complete}\n`);
   else {
     console.problems(problems);
-    console.print(`${words[console.language].remedy}\n  ${remedy}\n`);
+    console.print(`${messages[console.language].remedy}\n  ${remedy}\n`);
   }
   return problems.length === 0 ? exit.success : exit.refused;
 };

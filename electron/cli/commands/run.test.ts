@@ -39,7 +39,7 @@ test("plan takes the workspace's lease, because it creates certificates", async 
   });
 });
 
-test('verify finds a bundle that was moved and chosen again, and accepts what the draft accepts', async () => {
+test("verify takes a moved bundle's new path and the accepted findings from the draft", async () => {
   const { workspace, hosts, folder } = practice;
   expect((await barque('apply', '-b', hosts.bundle)).code).toBe(exit.success);
   const manifest = (await latestDeployRequest(workspace))?.manifest;
@@ -55,7 +55,7 @@ test('verify finds a bundle that was moved and chosen again, and accepts what th
   });
 });
 
-test('each operation says what it will do, and how it ended', async () => {
+test('each operation prints its plan summary and its result', async () => {
   expect((await barque('apply', '-b', practice.hosts.bundle)).printed).toMatch(
     /steps on 1 hosts have changes[^]*passed all tests/,
   );

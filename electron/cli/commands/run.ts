@@ -10,7 +10,7 @@ import type { Session } from '../session.ts';
 import type { Invocation } from './command.ts';
 import { type Availability, availabilityLines } from '../../../shared/operations/run/availability.ts';
 
-const texts = {
+const messages = {
   en: {
     until: (time: string) => `After ${time} no step is started that cannot be undone.`,
     connecting: (hosts: number) => `Connecting to ${hosts} hosts, checking them and comparing them with the plan …`,
@@ -22,7 +22,7 @@ const texts = {
     report: (path: string) => `The report is in ${path}`,
     skipped: (step: string, cost: string) => `Skipped: ${step}. ${cost}`,
     skippable: (flags: string) => `These failed steps can be skipped: ${flags}`,
-    again: 'Finished steps are kept. After removing the cause, give the same command again',
+    rerun: 'Finished steps are kept. After removing the cause, run the same command again',
     resume: (flags: string) => `Finished steps are kept. After removing the cause, continue with: barque resume ${flags}`,
   },
   zh: {
@@ -36,14 +36,14 @@ const texts = {
     report: (path: string) => `报告位于 ${path}`,
     skipped: (step: string, cost: string) => `已跳过：${step}。${cost}`,
     skippable: (flags: string) => `失败的步骤中可以跳过：${flags}`,
-    again: '已完成的步骤会保留。排除故障后，再次执行同一命令即可继续',
+    rerun: '已完成的步骤会保留。排除故障后，再次执行同一命令即可继续',
     resume: (flags: string) => `已完成的步骤会保留。排除故障后继续：barque resume ${flags}`,
   },
 };
 
-/** The cluster's name as the operator confirms a request with it; empty if nobody can be asked. */
-export const askName = async ({ arguments: given, console, signal }: Invocation, prompt: Words): Promise<string> =>
-  (given.confirm ?? (console.interactive ? await console.line(prompt[console.language], signal) : '')).trim();
+/** Reads the cluster name that confirms a request, from `--confirm` or a prompt; empty without either. */
+export const askName = async ({ arguments: args, console, signal }: Invocation, prompt: Words): Promise<string> =>
+  (args.confirm ?? (console.interactive ? await console.line(prompt[console.language], signal) : '')).trim();
 
 interface TerminalOptions {
   readonly speed?: number;
@@ -53,35 +53,35 @@ interface TerminalOptions {
   readonly isOneOfSeveral?: boolean;
 }
 
-/** Runs any request in the terminal: prints what it will do, asks for consent, and shows its progress and its end. */
+/** Runs a request in the terminal: prints its plan summary, asks for confirmation, and shows progress and the result. */
 export async function runInTerminal(
-  { arguments: given, console, signal }: Invocation,
+  { arguments: args, console, signal }: Invocation,
   session: Session,
-  asked: AnyRequest,
+  baseRequest: AnyRequest,
   { skipped, until, speed, isOneOfSeveral = false }: TerminalOptions = {},
 ): Promise<Exit> {
   const { language } = console;
-  const say = texts[language];
-  const request = given['skip-backup'] ? withoutBackup(asked) : asked;
+  const msg = messages[language];
+  const request = args['skip-backup'] ? withoutBackup(baseRequest) : baseRequest;
   const { eventFormatter, hasReport } = operationOf(request);
   const formatEvent = await eventFormatter?.();
-  const progress = openProgress(given, console, session.hide);
-  let measured: readonly Availability[] = [];
+  const progress = openProgress(args, console, session.hide);
+  let availability: readonly Availability[] = [];
   const listener: RunListener = {
     stage: (stage) => {
       if (stage !== 'reach') return;
-      if (until) progress.note(say.until(minute(until.getTime(), { offset: -until.getTimezoneOffset() })));
-      progress.note(say.connecting(session.spec.nodes.length));
+      if (until) progress.note(msg.until(minute(until.getTime(), { offset: -until.getTimezoneOffset() })));
+      progress.note(msg.connecting(session.spec.nodes.length));
     },
-    missing: (hosts, within) => progress.note(say.missing(hosts, Math.ceil(within / 60_000))),
+    missing: (hosts, timeoutMs) => progress.note(msg.missing(hosts, Math.ceil(timeoutMs / 60_000))),
     planned: ({ deployment, leftOut = [], summary }) => {
       console.warnings(deployment.warnings);
       console.problems(leftOut);
       for (const line of summary(language)) progress.note(line);
     },
-    confirm: async () => given.yes || (console.interactive && (await console.confirm(say.start, signal))),
+    confirm: async () => args.yes || (console.interactive && (await console.confirm(msg.start, signal))),
     event: (event) => {
-      if (event.type === 'run-finished') measured = event.availability ?? [];
+      if (event.type === 'run-finished') availability = event.availability ?? [];
       progress.event(event);
       const line = formatEvent?.(event, language);
       if (line !== undefined) progress.note(line);
@@ -95,48 +95,57 @@ export async function runInTerminal(
       speed,
       language,
       until: until?.getTime(),
-      allowUnsigned: given['allow-unsigned'],
+      allowUnsigned: args['allow-unsigned'],
     };
-    const { run, ended, announced } = await startRun({ ...options, reaching: () => Promise.resolve(session) }, listener, signal);
+    const {
+      run,
+      ended,
+      announced: notificationProblems,
+    } = await startRun({ ...options, reaching: () => Promise.resolve(session) }, listener, signal);
     const end = await ended;
     if (end === 'declined') {
-      progress.note(say.declined);
+      progress.note(msg.declined);
       return exit.refused;
     }
     progress.end();
-    for (const line of availabilityLines(measured, language)) progress.note(line);
+    for (const line of availabilityLines(availability, language)) progress.note(line);
     console.problems(end.problems);
-    console.problems(await announced);
+    console.problems(await notificationProblems);
     if (hasReport) {
       const path = await (
         await import('../../engine/use-cases/run-report.ts')
       ).saveRunReport(session.workspace, request.operation, run);
-      if (path !== undefined) progress.note(say.report(path));
+      if (path !== undefined) progress.note(msg.report(path));
     }
-    const last =
-      isOneOfSeveral && end.outcome !== 'success' ? [say.again] : await lastLines(request, end, session, language, signal);
-    for (const line of last) progress.note(line);
+    const closing =
+      isOneOfSeveral && end.outcome !== 'success'
+        ? [msg.rerun]
+        : await buildClosingLines(request, end, session, language, signal);
+    for (const line of closing) progress.note(line);
     return exit[end.outcome];
   } finally {
     progress.end();
   }
 }
 
-/** How to continue, and the consequences of skipped steps. */
-async function lastLines(
+/** The closing lines: how to resume, and the consequences of skipped steps. */
+async function buildClosingLines(
   request: AnyRequest,
   { outcome, skipped }: RunEnd,
   { workspace, reach: { local } }: Session,
   language: Language,
   signal: AbortSignal,
 ): Promise<string[]> {
-  const say = texts[language];
+  const msg = messages[language];
   const { done, resumable } = operationOf(request);
-  const costs = skipped.map((step) => say.skipped(step, skipCost(titleIn(step), language) ?? ''));
+  const consequences = skipped.map((step) => msg.skipped(step, skipCost(titleIn(step), language) ?? ''));
   if (outcome === 'success')
-    return [done?.(request, { exports: workspace.exports, hasSkips: skipped.length > 0 })?.[language] ?? say.done, ...costs];
+    return [
+      done?.(request, { exports: workspace.exports, hasSkips: skipped.length > 0 })?.[language] ?? msg.done,
+      ...consequences,
+    ];
   if (resumable === 'never') return [];
   const skips = (outcome === 'failed' ? await maySkip(workspace, signal) : []).map((step) => `--skip ${step}`);
   const flags = `-w ${workspace.dir}${local === undefined ? '' : ` --local ${local}`}`;
-  return [say.resume(flags), ...(skips.length > 0 ? [say.skippable(skips.join(' '))] : []), ...costs];
+  return [msg.resume(flags), ...(skips.length > 0 ? [msg.skippable(skips.join(' '))] : []), ...consequences];
 }

@@ -5,10 +5,10 @@ import { scanText } from '../scan-text.ts';
 import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 
-/** `barque scan`: compares the nodes as they are with the benchmark. Changes nothing on them; the report has the latest result. */
-export const scan: Command = async ({ arguments: given, console, signal }) => {
-  const { scan: found, unreachable } = await scanNodes(await openSession(given, console, false, signal), signal);
-  console.print(given.json ? jsonLine({ type: 'scan', ...found }) : scanText(found, console.language));
+/** `barque scan`: checks the nodes against the CIS benchmark, read-only. The cluster report includes the latest result. */
+export const scan: Command = async ({ arguments: args, console, signal }) => {
+  const { scan: result, unreachable } = await scanNodes(await openSession(args, console, false, signal), signal);
+  console.print(args.json ? jsonLine({ type: 'scan', ...result }) : scanText(result, console.language));
   console.problems(unreachable);
   return unreachable.length === 0 ? exit.success : exit.failed;
 };

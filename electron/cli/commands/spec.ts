@@ -9,7 +9,7 @@ import { exit } from '../exit.ts';
 import { jsonLine } from '../json-lines.ts';
 import type { Command } from './command.ts';
 
-/** `barque spec new`: asks for what a spec needs, and writes it to a file. */
+/** `barque spec new`: prompts for the settings and writes a spec file. */
 export const specNew: Command = async ({ arguments: { operand: list }, console, signal }) => {
   if (!console.interactive)
     throw new UsageError({
@@ -22,39 +22,39 @@ export const specNew: Command = async ({ arguments: { operand: list }, console, 
 };
 
 /** `barque spec example`: prints an example spec with comments. */
-export const specExample: Command = ({ arguments: { preset: asked = presets[0] }, console }) => {
-  const preset = presets.find((p) => p === asked);
-  if (preset === undefined) return Promise.reject(wrongValue(`--preset ${asked}`, presets.join(' | ')));
+export const specExample: Command = ({ arguments: { preset: presetName = presets[0] }, console }) => {
+  const preset = presets.find((p) => p === presetName);
+  if (preset === undefined) return Promise.reject(wrongValue(`--preset ${presetName}`, presets.join(' | ')));
   console.print(exampleSpec(preset));
   return Promise.resolve(exit.success);
 };
 
-const count = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
+const pluralize = (n: number, noun: string): string => `${n} ${noun}${n === 1 ? '' : 's'}`;
 
 /** `barque spec check FILE`: reports every problem of a spec with its path and its line. */
-export const specCheck: Command = async ({ arguments: given, console }) => {
-  const file = given.operand ?? given.file;
+export const specCheck: Command = async ({ arguments: args, console }) => {
+  const file = args.operand ?? args.file;
   if (file === undefined) throw missing('FILE');
   const { spec } = await readSpec(file);
   const { version } = spec.kubernetes;
-  const known = [releases[0], releases.at(-1)].flatMap((release) => (release ? [`1.${release.minor}`] : []));
+  const supportedRange = [releases[0], releases.at(-1)].flatMap((release) => (release ? [`1.${release.minor}`] : []));
   if (releaseOf(version) === undefined) {
-    const unknown = problem('spec.version-unknown', { version, known });
-    // Barque builds no bundle of 1.29, but deploys it from one that was put together by hand
+    const unknown = problem('spec.version-unknown', { version, known: supportedRange });
+    // Barque cannot build a 1.29 bundle, but deploys a hand-built one
     if (!version.startsWith('1.29.')) throw new ProblemError(unknown);
     warn(console, unknown);
   }
   warnOfEndOfLife(console, version);
-  // only an apply knows whether a cluster already runs with them, so none is an error here
-  for (const found of mergeProblems(spec)) warn(console, found);
+  // only apply knows whether a cluster already runs with these settings, so they are warnings here
+  for (const mergeProblem of mergeProblems(spec)) warn(console, mergeProblem);
   const masters = spec.nodes.filter((n) => n.roles.includes('master')).length;
   const workers = spec.nodes.length - masters;
   const { name, kubernetes } = spec;
   const summary = {
-    en: `${file}: valid. Cluster ${name}: Kubernetes ${kubernetes.version}, ${count(masters, 'master')}, ${count(workers, 'worker')}.`,
+    en: `${file}: valid. Cluster ${name}: Kubernetes ${kubernetes.version}, ${pluralize(masters, 'master')}, ${pluralize(workers, 'worker')}.`,
     zh: `${file}：配置无误。集群 ${name}：Kubernetes ${kubernetes.version}，master ${masters} 台，worker ${workers} 台。`,
   };
-  if (given.json) console.print(jsonLine({ type: 'spec', path: file, name, kubernetes: kubernetes.version, masters, workers }));
+  if (args.json) console.print(jsonLine({ type: 'spec', path: file, name, kubernetes: kubernetes.version, masters, workers }));
   else console.print(`${summary[console.language]}\n`);
   return exit.success;
 };

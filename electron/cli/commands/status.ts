@@ -9,17 +9,17 @@ import { statusText } from '../status-text.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
-/** `barque status`: checks the health of the cluster, also if some hosts are offline. Exit code 1 for any finding but advice. */
-export const status: Command = async ({ arguments: given, console, signal }) => {
-  const { json, metrics } = given;
+/** `barque status`: checks the health of the cluster, even if some hosts are unreachable. Exits with 1 for any finding above advice. */
+export const status: Command = async ({ arguments: args, console, signal }) => {
+  const { json, metrics } = args;
   if (metrics === '') throw wrongValue('--metrics', { en: 'a file, or -', zh: '文件或 -' });
   if (json && metrics === '-')
     throw new UsageError({ en: '--json or --metrics -, not both', zh: '--json 与 --metrics - 不能同时使用' });
-  const session = await openSession(given, console, false, signal);
-  const found = await clusterStatus(session, signal);
-  if (metrics === '-') console.print(statusMetrics(session.spec.name, found));
-  else console.print(json ? jsonLine(statusLineOf(found, console.language)) : statusText(found, console.language));
-  console.problems(found.problems);
-  if (metrics !== undefined && metrics !== '-') await writeMetrics(metrics, statusMetrics(session.spec.name, found));
-  return isHealthy(found) ? exit.success : exit.failed;
+  const session = await openSession(args, console, false, signal);
+  const result = await clusterStatus(session, signal);
+  if (metrics === '-') console.print(statusMetrics(session.spec.name, result));
+  else console.print(json ? jsonLine(statusLineOf(result, console.language)) : statusText(result, console.language));
+  console.problems(result.problems);
+  if (metrics !== undefined && metrics !== '-') await writeMetrics(metrics, statusMetrics(session.spec.name, result));
+  return isHealthy(result) ? exit.success : exit.failed;
 };

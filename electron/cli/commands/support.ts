@@ -6,18 +6,18 @@ import { sessionOptions } from '../session.ts';
 import { version } from '../version.ts';
 import type { Command } from './command.ts';
 
-const words = {
-  en: (path: string, size: string) => `${path} (${size}). Secrets were replaced. Read it before you give it away.`,
+const messages = {
+  en: (path: string, size: string) => `${path} (${size}). Secrets were replaced. Read it before you share it.`,
   zh: (path: string, size: string) => `${path}（${size}）。其中的凭据已替换。发送前请先查看内容。`,
 };
 
-/** `barque support`: writes a support bundle, also if hosts do not answer. */
-export const support: Command = async ({ arguments: given, console, signal }) => {
-  const target = await openSupportTarget(sessionOptions(given, console, false, signal), signal);
-  const request = { to: given.to, hideAddresses: given['hide-addresses'], version };
+/** `barque support`: writes a support bundle, even if hosts are unreachable. */
+export const support: Command = async ({ arguments: args, console, signal }) => {
+  const target = await openSupportTarget(sessionOptions(args, console, false, signal), signal);
+  const request = { to: args.to, hideAddresses: args['hide-addresses'], version };
   const { path, size, unreachable } = await createSupportBundle(target, request, signal);
   console.problems(unreachable);
-  if (given.json) console.print(jsonLine({ type: 'support', path, size }));
-  else console.print(`${words[console.language](path, sizeText(size))}\n`);
+  if (args.json) console.print(jsonLine({ type: 'support', path, size }));
+  else console.print(`${messages[console.language](path, sizeText(size))}\n`);
   return exit.success;
 };

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { UsageError } from '../arguments.ts';
 import { minutesOf } from './tokens.ts';
 
-describe('a lifetime on the command line', () => {
+describe('the --ttl option', () => {
   test.each([
     ['90m', 90],
     ['24h', 1440],

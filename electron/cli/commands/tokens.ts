@@ -12,7 +12,7 @@ import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
-const words = {
+const messages = {
   en: {
     none: 'no tokens',
     never: 'never expires',
@@ -31,43 +31,43 @@ const words = {
  * `barque join-command [--ttl 24h]`: creates a token and prints the command with which a worker joins by hand. The token is
  * printed only to stdout and stored nowhere.
  */
-export const joinCommandLine: Command = async ({ arguments: given, console, signal }) => {
-  const minutes = minutesOf(given.ttl ?? '24h');
-  const command = await createJoinCommand(await openSession(given, console, false, signal), minutes, signal);
-  console.print(given.json ? jsonLine({ type: 'join-command', command, minutes }) : `${command}\n`);
+export const joinCommandLine: Command = async ({ arguments: args, console, signal }) => {
+  const minutes = minutesOf(args.ttl ?? '24h');
+  const command = await createJoinCommand(await openSession(args, console, false, signal), minutes, signal);
+  console.print(args.json ? jsonLine({ type: 'join-command', command, minutes }) : `${command}\n`);
   return exit.success;
 };
 
 /** `barque tokens list`: lists the bootstrap tokens without their secret parts. */
-export const tokensList: Command = async ({ arguments: given, console, signal }) => {
-  const say = words[console.language];
+export const tokensList: Command = async ({ arguments: args, console, signal }) => {
+  const msg = messages[console.language];
   const row = ({ id, expires, description }: BootstrapToken): string =>
-    [id, padTo(expires === undefined ? say.never : say.until(expires), 34), description].join('  ').trimEnd();
-  const tokens = await listTokens(await openSession(given, console, false, signal), signal);
-  if (given.json) console.print(jsonLine({ type: 'tokens', tokens }));
-  else console.print(`${tokens.length === 0 ? say.none : tokens.map(row).join('\n')}\n`);
+    [id, padTo(expires === undefined ? msg.never : msg.until(expires), 34), description].join('  ').trimEnd();
+  const tokens = await listTokens(await openSession(args, console, false, signal), signal);
+  if (args.json) console.print(jsonLine({ type: 'tokens', tokens }));
+  else console.print(`${tokens.length === 0 ? msg.none : tokens.map(row).join('\n')}\n`);
   return exit.success;
 };
 
 /** `barque tokens delete ID` */
-export const tokensDelete: Command = async ({ arguments: given, console, signal }) => {
-  const id = given.operand;
+export const tokensDelete: Command = async ({ arguments: args, console, signal }) => {
+  const id = args.operand;
   if (id === undefined) throw missing('ID');
-  // never repeat the value: it may be a whole token, whose second part is secret
+  // never echo the value: it may be a whole token, whose second part is secret
   if (!isTokenId(id))
     throw wrongValue('ID', {
       en: 'the first six characters of the token, as `barque tokens list` shows them',
       zh: '令牌的前六个字符，见 `barque tokens list`',
     });
-  await deleteToken(await openSession(given, console, false, signal), id, signal);
-  if (given.json) console.print(jsonLine({ type: 'token-deleted', id }));
-  else console.print(`${words[console.language].deleted(id)}\n`);
+  await deleteToken(await openSession(args, console, false, signal), id, signal);
+  if (args.json) console.print(jsonLine({ type: 'token-deleted', id }));
+  else console.print(`${messages[console.language].deleted(id)}\n`);
   return exit.success;
 };
 
 const units = { m: 1, h: 60, d: 1440 };
 
-/** A lifetime such as 90m, 24h or 7d, in minutes; 30 days at most. @throws {UsageError} */
+/** Parses a TTL such as 90m, 24h or 7d into minutes; 30 days at most. @throws {UsageError} */
 export function minutesOf(ttl: string): number {
   const [, number, unit] = /^([1-9]\d{0,4})([mhd])$/.exec(ttl) ?? [];
   const minutes = Number(number) * (unit === 'm' || unit === 'h' || unit === 'd' ? units[unit] : NaN);

@@ -6,7 +6,7 @@ import { askNew, vaultAccess } from '../vault.ts';
 import type { Command, Invocation } from './command.ts';
 import { jsonLine } from '../json-lines.ts';
 
-const words = {
+const messages = {
   en: {
     states: { plain: 'not encrypted', locked: 'encrypted, locked', unlocked: 'encrypted, unlocked' },
     secrets: (count: number) => `${count} secrets`,
@@ -14,8 +14,8 @@ const words = {
     handedOver: (at: string, by: string, to: string) => `handed over by ${by} at ${at} to ${to}`,
     erased: (at: string, by: string, count: number) => `erased by ${by} at ${at}: ${count} secrets`,
     choose: 'new passphrase',
-    theirs: 'passphrase of the copy',
-    present: 'current passphrase',
+    forCopy: 'passphrase of the copy',
+    current: 'current passphrase',
     protected: 'The vault is encrypted. Without the passphrase nobody can open it: keep it in a safe place.',
     already: 'The vault is already encrypted. To change its passphrase: barque vault passphrase',
     leftOut: (names: string) => `Left out, since they cannot be opened: the backups ${names}`,
@@ -32,8 +32,8 @@ const words = {
     handedOver: (at: string, by: string, to: string) => `${by} 于 ${at} 移交到 ${to}`,
     erased: (at: string, by: string, count: number) => `${by} 于 ${at} 擦除了 ${count} 个密钥`,
     choose: '新口令',
-    theirs: '副本的口令',
-    present: '当前口令',
+    forCopy: '副本的口令',
+    current: '当前口令',
     protected: '凭据库已加密。没有口令无人能打开：请妥善保管。',
     already: '凭据库已经加密；用 `barque vault passphrase` 更改口令。',
     leftOut: (names: string) => `以下备份无法打开，未复制：${names}`,
@@ -48,18 +48,18 @@ const words = {
  * `barque vault status`: shows whether the vault is encrypted, and whether its keys were handed over or erased. Needs no
  * passphrase.
  */
-export const vaultStatus: Command = async ({ arguments: given, console }) => {
-  const say = words[console.language];
-  const { state, secrets = 0, protectors, handedOver, erased } = await vaults.vaultStatus(await givenWorkspace(given));
-  if (given.json) {
+export const vaultStatus: Command = async ({ arguments: args, console }) => {
+  const msg = messages[console.language];
+  const { state, secrets = 0, protectors, handedOver, erased } = await vaults.vaultStatus(await givenWorkspace(args));
+  if (args.json) {
     console.print(jsonLine({ type: 'vault', state, protectors, handedOver, erased }));
     return exit.success;
   }
   const lines = [
-    state === 'plain' ? `${say.states.plain}, ${say.secrets(secrets)}` : say.states[state],
-    ...(protectors.length === 0 ? [] : [say.protectors(protectors)]),
-    ...handedOver.map(({ at, by, to }) => say.handedOver(at, by, to)),
-    ...(erased ? [say.erased(erased.at, erased.by, erased.secrets.length)] : []),
+    state === 'plain' ? `${msg.states.plain}, ${msg.secrets(secrets)}` : msg.states[state],
+    ...(protectors.length === 0 ? [] : [msg.protectors(protectors)]),
+    ...handedOver.map(({ at, by, to }) => msg.handedOver(at, by, to)),
+    ...(erased ? [msg.erased(erased.at, erased.by, erased.secrets.length)] : []),
   ];
   console.print(`${lines.join('\n')}\n`);
   return exit.success;
@@ -67,66 +67,65 @@ export const vaultStatus: Command = async ({ arguments: given, console }) => {
 
 /** `barque vault protect`: encrypts a plain vault. */
 export const vaultProtect: Command = async (invocation) => {
-  const { arguments: given, console, signal } = invocation;
-  const say = words[console.language];
-  const workspace = await givenWorkspace(given);
+  const { arguments: args, console, signal } = invocation;
+  const msg = messages[console.language];
+  const workspace = await givenWorkspace(args);
   if ((await workspace.vault.state()) !== 'plain') {
-    console.print(`${say.already}\n`);
+    console.print(`${msg.already}\n`);
     return exit.refused;
   }
   // A plain vault has no passphrase yet, so both options can only mean the new one.
-  const passphrase = newPassphrase(invocation, given['new-passphrase'] ?? given.passphrase, say.choose);
+  const passphrase = newPassphrase(invocation, args['new-passphrase'] ?? args.passphrase, msg.choose);
   await vaults.protectVault(workspace, { passphrase }, signal);
-  console.print(`${say.protected}\n`);
+  console.print(`${msg.protected}\n`);
   return exit.success;
 };
 
 /** `barque vault passphrase`: changes the passphrase. */
 export const vaultPassphrase: Command = async (invocation) => {
-  const { arguments: given, console, signal } = invocation;
-  const say = words[console.language];
-  const workspace = await givenWorkspace(given);
+  const { arguments: args, console, signal } = invocation;
+  const msg = messages[console.language];
+  const workspace = await givenWorkspace(args);
   if ((await workspace.vault.state()) === 'plain') return vaultProtect(invocation);
-  if (given.passphrase === undefined && !console.interactive) throw missing('--passphrase FILE|fd:N', '--passphrase 文件|fd:N');
-  const current =
-    given.passphrase === undefined ? { ask: () => console.secret(say.present, signal) } : { file: given.passphrase };
-  const passphrase = newPassphrase(invocation, given['new-passphrase'], say.choose);
+  if (args.passphrase === undefined && !console.interactive) throw missing('--passphrase FILE|fd:N', '--passphrase 文件|fd:N');
+  const current = args.passphrase === undefined ? { ask: () => console.secret(msg.current, signal) } : { file: args.passphrase };
+  const passphrase = newPassphrase(invocation, args['new-passphrase'], msg.choose);
   await vaults.protectVault(workspace, { current, passphrase }, signal);
-  console.print(`${say.protected}\n`);
+  console.print(`${msg.protected}\n`);
   return exit.success;
 };
 
 /** `barque vault hand-over --to DIR`: copies the workspace for somebody else, under their passphrase. */
 export const vaultHandOver: Command = async (invocation) => {
-  const { arguments: given, console, signal } = invocation;
-  const say = words[console.language];
-  if (given.to === undefined) throw missing('--to DIR', '--to 目录');
-  const workspace = await givenWorkspace(given);
-  // A plain vault has no passphrase, so both options mean that of the copy.
+  const { arguments: args, console, signal } = invocation;
+  const msg = messages[console.language];
+  if (args.to === undefined) throw missing('--to DIR', '--to 目录');
+  const workspace = await givenWorkspace(args);
+  // A plain vault has no passphrase, so both options mean the copy's passphrase.
   const isPlain = (await workspace.vault.state()) === 'plain';
-  if (!isPlain) await vaults.openVault(workspace, vaultAccess(given, console, signal), signal);
-  const from = given['new-passphrase'] ?? (isPlain ? given.passphrase : undefined);
-  const passphrase = newPassphrase(invocation, from, say.theirs);
-  const { record, leftOut } = await vaults.handOverKeys(workspace, { to: given.to, passphrase }, signal);
-  if (leftOut.length > 0) console.note(say.leftOut(leftOut.join(', ')));
-  if (given.json) console.print(jsonLine({ type: 'handed-over', ...record, leftOut: [...leftOut] }));
-  else console.print(`${say.copied(record.to, record.secrets)}\n`);
+  if (!isPlain) await vaults.openVault(workspace, vaultAccess(args, console, signal), signal);
+  const from = args['new-passphrase'] ?? (isPlain ? args.passphrase : undefined);
+  const passphrase = newPassphrase(invocation, from, msg.forCopy);
+  const { record, leftOut } = await vaults.handOverKeys(workspace, { to: args.to, passphrase }, signal);
+  if (leftOut.length > 0) console.note(msg.leftOut(leftOut.join(', ')));
+  if (args.json) console.print(jsonLine({ type: 'handed-over', ...record, leftOut: [...leftOut] }));
+  else console.print(`${msg.copied(record.to, record.secrets)}\n`);
   return exit.success;
 };
 
 /** `barque vault forget`: erases private keys and passwords on this machine, after the cluster's name was typed. */
-export const vaultForget: Command = async ({ arguments: given, console, signal }) => {
-  const say = words[console.language];
-  const workspace = await givenWorkspace(given);
+export const vaultForget: Command = async ({ arguments: args, console, signal }) => {
+  const msg = messages[console.language];
+  const workspace = await givenWorkspace(args);
   const { name } = workspace.cluster;
-  const confirmed = given.confirm ?? (console.interactive ? await console.line(say.confirm(name), signal) : '');
+  const confirmed = args.confirm ?? (console.interactive ? await console.line(msg.confirm(name), signal) : '');
   const record = await vaults.eraseKeys(workspace, confirmed);
-  if (given.json) console.print(jsonLine({ type: 'forgotten', ...record }));
-  else console.print(`${say.forgotten(record.secrets.length)}\n`);
+  if (args.json) console.print(jsonLine({ type: 'forgotten', ...record }));
+  else console.print(`${msg.forgotten(record.secrets.length)}\n`);
   return exit.success;
 };
 
-/** The new passphrase is in the given file, or is asked for twice. */
+/** Reads the new passphrase from `file`, or prompts for it twice. */
 function newPassphrase({ console, signal }: Invocation, file: string | undefined, question: string): vaults.Passphrase {
   const ask = async () => {
     const typed = await askNew(question, console, signal);

@@ -5,15 +5,15 @@ import { delayOf, verifyLater } from './verify-later.ts';
 const console = { language: 'en', note: () => undefined } as const;
 const failing = () => Promise.resolve(exit.failed);
 
-test('ends as the verification does, unless the wait is cancelled', async () => {
+test("returns the verification's exit code, unless the wait is cancelled", async () => {
   const stop = new AbortController();
-  const late = verifyLater(30, console, stop.signal, failing);
+  const delayed = verifyLater(30, console, stop.signal, failing);
   expect(await verifyLater(0, console, stop.signal, failing)).toBe(exit.failed);
   stop.abort();
-  expect(await late).toBe(exit.cancelled);
+  expect(await delayed).toBe(exit.cancelled);
 });
 
-test('takes whole minutes', () => {
+test('accepts only whole minutes', () => {
   expect(delayOf('30')).toBe(30);
   expect(() => delayOf('1h')).toThrow('--verify-after 1h');
 });

@@ -3,16 +3,16 @@ import { wrongValue } from '../arguments.ts';
 import type { Console } from '../console.ts';
 import { exit, type Exit } from '../exit.ts';
 
-const waiting = {
+const waitMessages = {
   en: (minutes: number) => `Verifying again in ${minutes} min. Ctrl+C ends the wait; the cluster stays as it is.`,
   zh: (minutes: number) => `${minutes} 分钟后再次验证。按 Ctrl+C 可结束等待，集群不受影响。`,
 };
 
-/** The minutes of `--verify-after`. @throws {UsageError} */
-export function delayOf(given: string | undefined): number | undefined {
-  if (given === undefined) return undefined;
-  if (!/^\d{1,3}$/.test(given)) throw wrongValue(`--verify-after ${given}`, { en: '0 to 999 minutes', zh: '0 到 999 分钟' });
-  return Number(given);
+/** Parses `--verify-after` into minutes. @throws {UsageError} */
+export function delayOf(value: string | undefined): number | undefined {
+  if (value === undefined) return undefined;
+  if (!/^\d{1,3}$/.test(value)) throw wrongValue(`--verify-after ${value}`, { en: '0 to 999 minutes', zh: '0 到 999 分钟' });
+  return Number(value);
 }
 
 /** Waits without a lease or a connection, then verifies. */
@@ -22,7 +22,7 @@ export async function verifyLater(
   signal: AbortSignal,
   verify: () => Promise<Exit>,
 ): Promise<Exit> {
-  console.note(waiting[console.language](minutes));
+  console.note(waitMessages[console.language](minutes));
   const isDue = await setTimeout(minutes * 60_000, true, { signal }).catch(() => false);
   return isDue ? verify() : exit.cancelled;
 }

@@ -11,7 +11,7 @@ import { version } from '../version.ts';
 
 const options = z.object({ port: z.string().default('0'), 'no-browser': z.boolean().default(false) });
 
-const words: Readonly<Record<Language, (address: string) => string>> = {
+const messages: Readonly<Record<Language, (address: string) => string>> = {
   en: (address) => `Barque is at ${address}
 The address is for you alone: whoever has it works as you. Ctrl+C ends Barque and interrupts its runs.
 `,
@@ -20,27 +20,27 @@ The address is for you alone: whoever has it works as you. Ctrl+C ends Barque an
 `,
 };
 
-/** `barque web`: serves the interface to a browser on this machine until it is ended. */
+/** `barque web`: serves the UI to a browser on this machine until interrupted. */
 export async function web({ values }: Given, console: Console, signal: AbortSignal): Promise<Exit> {
-  const given = options.parse(values);
-  const port = portOf(given.port);
-  const face = programFolder('face', import.meta.url);
-  const launched = await launchWeb({ face, port, version }).catch((error: unknown) => {
-    throw isTaken(error)
-      ? wrongValue(given.port, { en: 'a port that is free and that you may use', zh: '未被占用且有权使用的端口' })
+  const args = options.parse(values);
+  const port = parsePort(args.port);
+  const uiFiles = programFolder('face', import.meta.url);
+  const launched = await launchWeb({ face: uiFiles, port, version }).catch((error: unknown) => {
+    throw isPortUnavailable(error)
+      ? wrongValue(args.port, { en: 'a port that is free and that you may use', zh: '未被占用且有权使用的端口' })
       : error;
   });
-  console.print(words[console.language](launched.address));
-  if (!given['no-browser']) await launched.openBrowser();
+  console.print(messages[console.language](launched.address));
+  if (!args['no-browser']) await launched.openBrowser();
   if (!signal.aborted) await once(signal, 'abort');
   await launched.close();
   return exit.success;
 }
 
-const isTaken = (error: unknown): boolean =>
+const isPortUnavailable = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && (error.code === 'EADDRINUSE' || error.code === 'EACCES');
 
-function portOf(text: string): number {
+function parsePort(text: string): number {
   if (!/^\d{1,5}$/.test(text) || Number(text) > 65_535)
     throw wrongValue(text, {
       en: 'a port from 0 to 65535 (0 means any free one)',

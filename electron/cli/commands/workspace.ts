@@ -6,41 +6,41 @@ import { openSession } from '../session.ts';
 import type { Command } from './command.ts';
 import { syncedLines } from '../../../shared/cluster/synced.ts';
 
-const words = {
+const messages = {
   en: {
-    reaching: 'Connecting to the hosts and reading what they know of the cluster …',
+    connecting: 'Connecting to the hosts and reading what they know of the cluster …',
     done: (name: string, nodes: number, dir: string) =>
       `${dir} is now the workspace of the cluster ${name}, with ${nodes} nodes. No host was changed. Next: barque status -w ${dir}`,
     specAt: (path: string) =>
       `The cluster's present spec is ${path}. Make these changes in your own spec file too, or its next apply undoes them.`,
   },
   zh: {
-    reaching: '正在连接主机并读取集群信息……',
+    connecting: '正在连接主机并读取集群信息……',
     done: (name: string, nodes: number, dir: string) =>
       `${dir} 现在是集群 ${name} 的工作区，共 ${nodes} 个节点。没有更改任何主机。接下来可运行：barque status -w ${dir}`,
     specAt: (path: string) => `集群当前的配置位于 ${path}。请在您自己的配置文件中做相同的更改，否则下次 apply 会撤销它们。`,
   },
 };
 
-/** `barque workspace recover`: a new workspace for an existing cluster whose workspace was lost. */
-export const workspaceRecover: Command = async ({ arguments: given, console, signal }) => {
-  const say = words[console.language];
-  const session = await openSession(given, console, true, signal);
-  console.note(say.reaching);
+/** `barque workspace recover`: creates a workspace for an existing cluster whose workspace was lost. */
+export const workspaceRecover: Command = async ({ arguments: args, console, signal }) => {
+  const msg = messages[console.language];
+  const session = await openSession(args, console, true, signal);
+  console.note(msg.connecting);
   const { record, warnings } = await recoverFromSpec(session, signal);
-  console.warnings(warnings.map((found) => ({ check: 'recover', ...warning(found) })));
-  console.note(say.done(record.spec.name, record.nodes.length, session.workspace.dir));
+  console.warnings(warnings.map((problem) => ({ check: 'recover', ...warning(problem) })));
+  console.note(msg.done(record.spec.name, record.nodes.length, session.workspace.dir));
   return exit.success;
 };
 
-/** `barque workspace sync`: takes over what other copies of the workspace have changed. */
-export const workspaceSync: Command = async ({ arguments: given, console, signal }) => {
-  const say = words[console.language];
-  const session = await openSession(given, console, false, signal);
-  console.note(say.reaching);
+/** `barque workspace sync`: imports the changes that other copies of the workspace made to the cluster. */
+export const workspaceSync: Command = async ({ arguments: args, console, signal }) => {
+  const msg = messages[console.language];
+  const session = await openSession(args, console, false, signal);
+  console.note(msg.connecting);
   const synced = await syncFromCluster(session, signal);
   for (const line of syncedLines(synced, console.language)) console.note(line);
   if (synced.added.length + synced.removed.length + synced.settings.length > 0)
-    console.note(say.specAt(join(session.workspace.dir, 'cluster.yaml')));
+    console.note(msg.specAt(join(session.workspace.dir, 'cluster.yaml')));
   return exit.success;
 };

@@ -6,7 +6,7 @@ import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { waitingWords } from '../../../shared/operations/run/waiting.ts';
 import { type Progress, seconds } from './progress.ts';
 
-const outcomeWords = {
+const messages = {
   en: {
     satisfied: 'nothing to do',
     changed: 'done',
@@ -20,9 +20,9 @@ const outcomeWords = {
 
 /** Prints a line when a step begins to wait and when it ends: for pipes, logs and simple terminals. */
 export function lineProgress(write: (text: string) => void, language: Language): Progress {
-  const words = outcomeWords[language];
+  const msg = messages[language];
   let state = initialRunState;
-  const line = (at: number, host: string, text: string) =>
+  const printLine = (at: number, host: string, text: string) =>
     write(`${seconds(elapsed(state, at)).padStart(8)}  ${host.padEnd(12)} ${text}\n`);
   return {
     note: (text) => write(`${text}\n`),
@@ -33,9 +33,9 @@ export function lineProgress(write: (text: string) => void, language: Language):
       if (!step) return;
       const title = wordsOf(step.title, language);
       if (event.type === 'step-waiting')
-        line(event.at, step.host, `${title}, ${words.waits}${waitingWords(event.what, language)}`);
+        printLine(event.at, step.host, `${title}, ${msg.waits}${waitingWords(event.what, language)}`);
       else if (event.outcome !== 'satisfied')
-        line(event.at, step.host, `${title}: ${words[event.outcome]} (${seconds(elapsed(step, event.at))})`);
+        printLine(event.at, step.host, `${title}: ${msg[event.outcome]} (${seconds(elapsed(step, event.at))})`);
     },
     end: () => undefined,
   };

@@ -4,18 +4,18 @@ import { widthOf } from '../columns.ts';
 import { started, stateAfter } from './events.fixture.ts';
 import { liveLines } from './live.ts';
 
-const begun = (at: number, step: string): RunEvent => ({ at, type: 'step-started', step });
+const stepStarted = (at: number, step: string): RunEvent => ({ at, type: 'step-started', step });
 const bar = (filled: number) => '█'.repeat(filled) + '░'.repeat(30 - filled);
 
 describe('the live view of a run', () => {
   test('shows the progress of the run and what each running step is doing', () => {
     const state = stateAfter(
       started,
-      begun(1000, 'prepare/m1'),
+      stepStarted(1000, 'prepare/m1'),
       { at: 2000, type: 'step-finished', step: 'prepare/m1', outcome: 'changed', problems: [] },
-      begun(2000, 'images/m1'),
+      stepStarted(2000, 'images/m1'),
       { at: 2500, type: 'step-progress', step: 'images/m1', sent: 12_400_000, total: 300_000_000 },
-      begun(3000, 'join/w1'),
+      stepStarted(3000, 'join/w1'),
       { at: 3100, type: 'step-output', step: 'join/w1', line: '[preflight] Running pre-flight checks' },
     );
     expect(liveLines(state, 4000, 'en', 100)).toEqual([
@@ -28,15 +28,15 @@ describe('the live view of a run', () => {
   test('prefers what a step waits for to what it printed', () => {
     const state = stateAfter(
       started,
-      begun(1000, 'nodes-ready/m1'),
+      stepStarted(1000, 'nodes-ready/m1'),
       { at: 1100, type: 'step-output', step: 'nodes-ready/m1', line: 'x' },
       { at: 1200, type: 'step-waiting', step: 'nodes-ready/m1', what: 'w1, w2' },
     );
     expect(liveLines(state, 1500, 'zh', 100)[1]).toBe('  m1           验证：所有节点 Ready  0.5 s  w1, w2');
   });
 
-  test('has no line as wide as the terminal, also in Chinese, so that no line wraps', () => {
-    const state = stateAfter(started, begun(1000, 'nodes-ready/m1'), {
+  test('keeps every line narrower than the terminal, also in Chinese, so that none wraps', () => {
+    const state = stateAfter(started, stepStarted(1000, 'nodes-ready/m1'), {
       at: 1100,
       type: 'step-waiting',
       step: 'nodes-ready/m1',
@@ -54,7 +54,7 @@ describe('the live view of a run', () => {
       title: 'images',
       host: `w${i}`,
     }));
-    const state = stateAfter({ ...started, steps } as RunEvent, ...steps.map(({ id }) => begun(1000, id)));
+    const state = stateAfter({ ...started, steps } as RunEvent, ...steps.map(({ id }) => stepStarted(1000, id)));
     const lines = liveLines(state, 1000, 'en', 80);
     expect(lines).toHaveLength(14);
     expect(lines[1]).toMatch(/^ {2}w0 /);

@@ -10,11 +10,11 @@ import { lineProgress } from './lines.ts';
 import { type Progress, seconds } from './progress.ts';
 
 const redrawMs = 120;
-/** The largest number of running steps that is shown. */
-const shownSteps = 12;
+/** The maximum number of running steps to show. */
+const maxSteps = 12;
 
-/** What a running step is doing: the bytes sent, what it waits for, or its last line of output. */
-function activity(step: StepState, language: Language): string {
+/** Describes a running step: what it waits for, the bytes sent, or its last line of output. */
+function describeActivity(step: StepState, language: Language): string {
   if (step.waitingFor !== undefined) return waitingWords(step.waitingFor, language);
   if (step.progress && step.progress.sent < step.progress.total)
     return `${Math.round(step.progress.sent / 1e6)} / ${Math.round(step.progress.total / 1e6)} MB`;
@@ -22,20 +22,20 @@ function activity(step: StepState, language: Language): string {
 }
 
 /** The lines at the bottom of the terminal: the progress of the run, and each running step with its host, time and activity. */
-export function liveLines(state: RunState, at: number, language: Language, width: number): string[] {
+export function liveLines(state: RunState, now: number, language: Language, width: number): string[] {
   const { done, total } = counts(state);
   const barWidth = 30;
   const filled = total === 0 ? 0 : Math.round((done / total) * barWidth);
   const steps = running(state);
   const lines = [
-    `${'█'.repeat(filled)}${'░'.repeat(barWidth - filled)} ${done}/${total}  ${seconds(elapsed(state, at))}`,
+    `${'█'.repeat(filled)}${'░'.repeat(barWidth - filled)} ${done}/${total}  ${seconds(elapsed(state, now))}`,
     ...steps
-      .slice(0, shownSteps)
+      .slice(0, maxSteps)
       .map(
         (step) =>
-          `  ${step.host.padEnd(12)} ${wordsOf(step.title, language)}  ${seconds(elapsed(step, at))}  ${activity(step, language)}`,
+          `  ${step.host.padEnd(12)} ${wordsOf(step.title, language)}  ${seconds(elapsed(step, now))}  ${describeActivity(step, language)}`,
       ),
-    ...(steps.length > shownSteps ? [`  … ${steps.length - shownSteps}`] : []),
+    ...(steps.length > maxSteps ? [`  … ${steps.length - maxSteps}`] : []),
   ];
   return lines.map((line) => cut(printable(line).replaceAll('\n', ' '), width - 1));
 }
@@ -43,10 +43,10 @@ export function liveLines(state: RunState, at: number, language: Language, width
 /** Finished steps are printed as lines that scroll away; the running ones are redrawn below them. */
 export function liveProgress(screen: NodeJS.WriteStream, language: Language): Progress {
   let state = initialRunState;
-  let drawn = 0;
+  let drawnLines = 0;
   const erase = () => {
-    if (drawn > 0) screen.write(`\x1b[${drawn}A\x1b[J`);
-    drawn = 0;
+    if (drawnLines > 0) screen.write(`\x1b[${drawnLines}A\x1b[J`);
+    drawnLines = 0;
   };
   const draw = () => {
     erase();
@@ -54,20 +54,20 @@ export function liveProgress(screen: NodeJS.WriteStream, language: Language): Pr
     // more lines than the screen has could not be erased
     const lines = liveLines(state, Date.now(), language, screen.columns || 80).slice(0, Math.max(1, (screen.rows || 24) - 1));
     screen.write(`${lines.join('\n')}\n`);
-    drawn = lines.length;
+    drawnLines = lines.length;
   };
-  const above = lineProgress((text) => {
+  const scrollback = lineProgress((text) => {
     erase();
     screen.write(printable(text));
   }, language);
   const timer = setInterval(draw, redrawMs);
   timer.unref();
   return {
-    note: above.note,
+    note: scrollback.note,
     event: (event) => {
       state = reduce(state, event);
       // the lines below already show what a step waits for
-      if (event.type !== 'step-waiting') above.event(event);
+      if (event.type !== 'step-waiting') scrollback.event(event);
     },
     end: () => {
       clearInterval(timer);

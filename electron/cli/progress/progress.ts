@@ -9,9 +9,9 @@ export interface Progress {
   readonly end: () => void;
 }
 
-/** A duration in a short form: 4.2 s, 1:05. */
+/** Formats a duration compactly: 4.2 s, 1:05. */
 export function seconds(ms: number): string {
   if (ms < 60_000) return `${(ms / 1000).toFixed(1)} s`;
-  const whole = Math.round(ms / 1000);
-  return `${Math.floor(whole / 60)}:${String(whole % 60).padStart(2, '0')}`;
+  const totalSeconds = Math.round(ms / 1000);
+  return `${Math.floor(totalSeconds / 60)}:${String(totalSeconds % 60).padStart(2, '0')}`;
 }
