@@ -1,7 +1,7 @@
 import { kind } from './define.ts';
 
 const verbs = {
-  create: { en: 'make', zh: '创建' },
+  create: { en: 'create', zh: '创建' },
   list: { en: 'list', zh: '列出' },
   delete: { en: 'delete', zh: '删除' },
 };
@@ -16,7 +16,7 @@ export const accessProblems = {
       expected: 'the workspace of a cluster that was deployed, with its keys',
       remedies: [
         { cli: 'Deploy the cluster first: barque apply', window: 'Deploy the cluster first' },
-        'If the vault was handed over, ask those who have it',
+        'If the vault was handed over, ask its new owner',
       ],
     }),
     zh: (p) => ({
@@ -101,7 +101,7 @@ export const accessProblems = {
       what: `The cluster did not ${verbs[p.verb].en} join tokens`,
       found: 'kubeadm or kubectl failed on this master',
       expected: 'an API server that answers',
-      remedies: [{ cli: 'Look at the cluster: barque status', window: 'Open the page “Overview”' }],
+      remedies: [{ cli: 'Check the cluster: barque status', window: 'Open the page “Overview”' }],
     }),
     zh: (p) => ({
       what: `无法${verbs[p.verb].zh}加入令牌`,

@@ -1,7 +1,7 @@
 import type { Words } from '../model/language.ts';
 import type { ArtifactKind } from '../model/text/pasted.ts';
 
-/** What pasting leaves in a text, as problems name it. */
+/** Describes the stray characters that copy and paste leaves in a text. */
 export const artifactNames = (character: string): Readonly<Record<ArtifactKind, Words>> => ({
   fence: { en: 'a Markdown code fence', zh: 'Markdown 代码块标记' },
   space: { en: `a no-break or other special space (${character})`, zh: `不换行空格或其他特殊空格（${character}）` },

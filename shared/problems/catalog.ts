@@ -38,7 +38,7 @@ import { vaultProblems } from './vault.ts';
 import { workspaceOwnerProblems } from './workspace-owner.ts';
 import { workspaceProblems } from './workspace.ts';
 
-/** Every kind of problem, by its code. A feature declares its own in its folder, and has a line here. */
+/** Every kind of problem, by its code. A feature declares its problems in its own folder and registers them here. */
 export const catalog = {
   ...healthCheckProblems,
   ...clusterHealthProblems,
@@ -81,7 +81,7 @@ export const catalog = {
   ...workspaceProblems,
 };
 
-/** The samples that features keep beside their problems. */
+/** The sample parameters that features declare next to their problems. */
 export const featureSamples = {
   ...backupSamples,
   ...drillSamples,

@@ -2,7 +2,7 @@ import type { Problem, ProblemCode } from './problem.ts';
 import { causesIn, type Recognised } from '../causes/recognise.ts';
 
 /** Problems that say what failed, but not why. The reason may be in the output of the host. */
-const unexplained: readonly ProblemCode[] = [
+const codesWithoutCause: readonly ProblemCode[] = [
   'command.failed',
   'command.lost',
   'command.timeout',
@@ -20,17 +20,17 @@ const unexplained: readonly ProblemCode[] = [
   'service.waits',
 ];
 
-/** What every kubelet logs while kubeadm runs, because the pod network comes later. */
-const usualWhileJoining = ['pod-network-missing', 'flannel-not-running'];
+/** Every kubelet logs these while kubeadm runs, because the CNI is installed later. */
+const expectedDuringKubeadm = ['pod-network-missing', 'flannel-not-running'];
 
 /**
- * The known causes in a problem's evidence, the most likely first. They are searched when a problem is shown, so failures of
- * earlier runs are explained with the knowledge of this version.
+ * Finds the known causes in a problem's evidence, most likely first. This runs when a problem is shown, so failures of earlier
+ * runs benefit from causes added since.
  */
 export function causesOf({ code, params, evidence = [] }: Problem): Recognised[] {
-  if (!unexplained.includes(code)) return [];
+  if (!codesWithoutCause.includes(code)) return [];
   const status = params['status'];
   const found = causesIn([...(typeof status === 'number' ? [`exit status ${status}`] : []), ...evidence]);
   const isKubeadm = /\bkubeadm (?:init|join)\b/.test(String(params['command']));
-  return found.filter(({ cause }) => !(isKubeadm && usualWhileJoining.includes(cause.id)));
+  return found.filter(({ cause }) => !(isKubeadm && expectedDuringKubeadm.includes(cause.id)));
 }

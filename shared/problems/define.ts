@@ -8,7 +8,7 @@ export interface ProblemText {
   readonly remedies: readonly string[];
 }
 
-/** The same as it is written, with what is said to one reader alone. */
+/** A problem's text as it is declared: parts of it may differ between the CLI and the UI. */
 export interface ProblemWords {
   readonly what: string | ForEach;
   readonly found: string;
@@ -22,7 +22,7 @@ export type ProblemParams = Readonly<Record<string, string | number | readonly s
 /** A kind of problem: its texts in both languages, and whether simply trying again may help. */
 export interface ProblemKind<P extends ProblemParams> {
   readonly retry: boolean;
-  /** It tells consequences, not a fault: `found` and `expected` are sentences, shown without these labels. */
+  /** Marks a notice about consequences rather than a fault: `found` and `expected` are sentences, shown without labels. */
   readonly isNotice?: true;
   readonly en: (params: P) => ProblemWords;
   readonly zh: (params: P) => ProblemWords;
@@ -36,3 +36,7 @@ export type SamplesOf<Kinds> = { readonly [C in keyof Kinds]: Kinds[C] extends P
 
 /** Joins a list as text, with `、` in Chinese. */
 export const list = (items: readonly string[], separator = ', '): string => items.join(separator);
+
+/** Names a secret by its key in the vault. A bare quoted name after “password” would read like the password itself. */
+export const savedAs = (secret: string, language: 'en' | 'zh'): string =>
+  secret === '' ? '' : language === 'en' ? ` (saved as \`${secret}\`)` : `（已保存为 \`${secret}\`）`;

@@ -6,7 +6,7 @@ const properties = {
   cgroup: { en: 'cgroup version', zh: 'cgroup 版本' },
 };
 
-/** Problems that `barque doctor` finds besides missing parts: the bundle would install, but something would then wait forever. */
+/** Problems that `barque doctor` finds besides missing parts: the bundle would install, but the deployment would then hang. */
 export const doctorProblems = {
   'doctor.inventory-unusable': kind<{ path: string; reason: string }>({
     retry: false,
@@ -36,13 +36,13 @@ export const doctorProblems = {
   'doctor.image-tag': kind<{ wanted: string; held: string; arch: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The bundle has an image with another tag than Kubernetes needs',
+      what: 'The bundle has an image with a different tag than Kubernetes needs',
       found: `${p.held} for ${p.arch}`,
       expected: p.wanted,
       remedies: [
         {
-          cli: `Make the bundle again with --image ${p.wanted}`,
-          window: `Make the bundle again with the additional image ${p.wanted}`,
+          cli: `Rebuild the bundle with --image ${p.wanted}`,
+          window: `Rebuild the bundle with the additional image ${p.wanted}`,
         },
       ],
     }),
@@ -56,13 +56,13 @@ export const doctorProblems = {
   'doctor.program-version': kind<{ program: string; held: string; wanted: string; arch: string }>({
     retry: false,
     en: (p) => ({
-      what: `${p.program} has another version than the bundle is for`,
+      what: `${p.program} does not match the Kubernetes version of the bundle`,
       found: `${p.program} ${p.held} for ${p.arch}`,
       expected: p.wanted,
       remedies: [
         {
-          cli: `Make the bundle again with --kubernetes ${p.wanted}`,
-          window: `Make the bundle again for Kubernetes ${p.wanted}`,
+          cli: `Rebuild the bundle with --kubernetes ${p.wanted}`,
+          window: `Rebuild the bundle for Kubernetes ${p.wanted}`,
         },
       ],
     }),
@@ -81,8 +81,8 @@ export const doctorProblems = {
       expected: `packages for ${p.system} on ${p.arch}`,
       remedies: [
         {
-          cli: `Make the bundle again with ${p.system} among --os`,
-          window: `Make the bundle again with the system ${p.system}`,
+          cli: `Rebuild the bundle with ${p.system} among --os`,
+          window: `Rebuild the bundle with the system ${p.system}`,
         },
       ],
     }),
@@ -101,8 +101,8 @@ export const doctorProblems = {
       expected: `${p.package} for ${p.system} on ${p.arch}`,
       remedies: [
         {
-          cli: `Make the bundle again with --os ${p.system} --package ${p.package}`,
-          window: `Make the bundle again with the OS package ${p.package} for ${p.system}`,
+          cli: `Rebuild the bundle with --os ${p.system} --package ${p.package}`,
+          window: `Rebuild the bundle with the OS package ${p.package} for ${p.system}`,
         },
         'Or remove it from `packages` in the spec',
       ],
@@ -127,7 +127,7 @@ export const doctorProblems = {
       found: `${properties[p.of].en} ${p.found}`,
       expected: `${properties[p.of].en} ${p.needs} or later`,
       remedies: [
-        `The newest Kubernetes that all hosts run: ${p.newest}`,
+        `The newest Kubernetes that all hosts support: ${p.newest}`,
         p.of === 'cgroup'
           ? 'Or set merge.kubeadm.kubelet.failCgroupV1: false in the spec, or boot the host with cgroup v2'
           : 'Or install a newer kernel on the host',

@@ -27,7 +27,7 @@ export const documentProblems = {
       what: 'No host was reached',
       found: 'no SSH login succeeded',
       expected: 'a health check for the first page of the document',
-      remedies: ['Make the document again where the hosts can be reached, with their logins at hand'],
+      remedies: ['Create the document again from a machine that can log in to the hosts'],
     }),
     zh: () => ({
       what: '未能连接任何主机',
@@ -42,7 +42,7 @@ export const documentProblems = {
       what: 'The deployment has not finished',
       found: 'no record of a finished deployment',
       expected: 'a deployed cluster, whose health the document states',
-      remedies: ['Finish the deployment, and make the document again'],
+      remedies: ['Finish the deployment, and create the document again'],
     }),
     zh: () => ({
       what: '部署尚未完成',
@@ -57,7 +57,7 @@ export const documentProblems = {
       what: 'The health check timed out',
       found: `no result after ${p.seconds} s`,
       expected: 'a health check for the first page of the document',
-      remedies: ['Check the network to the hosts and their load, and make the document again'],
+      remedies: ['Check the network to the hosts and their load, and create the document again'],
     }),
     zh: (p) => ({
       what: '健康检查超时',

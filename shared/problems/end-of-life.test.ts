@@ -3,7 +3,7 @@ import { defaultVersion } from '../catalog/releases.ts';
 import { endOfLife } from './end-of-life.ts';
 
 describe('the end of upstream support', () => {
-  it('is reported from the day after the last one, with a supported version', () => {
+  it('is reported from the day after the end date, and recommends a supported version', () => {
     expect(endOfLife('1.34.4', new Date('2026-10-27T23:59:00Z'))).toBeUndefined();
     expect(endOfLife('1.34.4', new Date('2026-10-28T00:00:00Z'))).toMatchObject({
       code: 'spec.end-of-life',
@@ -15,7 +15,7 @@ describe('the end of upstream support', () => {
     expect(endOfLife(version, new Date('2026-12-27'))?.params).toMatchObject({ ended: '2026-06-28' });
   });
 
-  it.each(['', '1.3', '1.99.0', 'latest'])('is not reported for "%s", which is no known version', (version) => {
+  it.each(['', '1.3', '1.99.0', 'latest'])('is not reported for the unknown version "%s"', (version) => {
     expect(endOfLife(version, new Date('2040-01-01'))).toBeUndefined();
   });
 

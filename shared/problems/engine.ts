@@ -1,7 +1,7 @@
 import { kind, type ProblemParams } from './define.ts';
 import { because } from './file-faults.ts';
 
-/** Problems between the interface and the engine. */
+/** Problems between the UI and the engine. */
 export const engineProblems = {
   'engine.disconnected': kind<ProblemParams>({
     retry: true,
@@ -108,7 +108,7 @@ export const engineProblems = {
     retry: false,
     en: () => ({
       what: 'The practice nodes of this cluster are gone',
-      found: 'they existed in a Barque that has ended since',
+      found: 'they existed only in a Barque process that has exited',
       expected: 'practice nodes of this Barque',
       remedies: ['Start a new practice cluster'],
     }),

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { because } from './file-faults.ts';
 import { explain, problem } from './problem.ts';
 
-test('an error code of the operating system is translated, other text stays unchanged', () => {
+test('translates OS error codes, and leaves unknown text unchanged', () => {
   const found = (reason: string) => explain(problem('engine.folder-unreadable', { path: '/media/a', reason }), 'zh').found;
   expect(found('ENOENT')).toBe('/media/a：不存在');
   expect(found('not JSON')).toBe('/media/a：内容不是 JSON');

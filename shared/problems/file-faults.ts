@@ -1,21 +1,21 @@
 import type { Language } from '../model/language.ts';
 
 /** Error codes of the operating system, of connections and of TLS. */
-const codes: ReadonlyMap<string, Readonly<Record<Language, string>>> = new Map([
+const errorCodes: ReadonlyMap<string, Readonly<Record<Language, string>>> = new Map([
   ['ENOENT', { en: 'it does not exist', zh: '不存在' }],
-  ['ENOTDIR', { en: 'a part of the path is no folder', zh: '路径中有一段不是文件夹' }],
+  ['ENOTDIR', { en: 'a part of the path is not a folder', zh: '路径中有一段不是文件夹' }],
   ['EISDIR', { en: 'it is a folder', zh: '是文件夹' }],
-  ['EEXIST', { en: 'it is there already', zh: '已存在' }],
-  ['EACCES', { en: 'this user may not', zh: '当前用户没有权限' }],
-  ['EPERM', { en: 'this user may not', zh: '当前用户没有权限' }],
+  ['EEXIST', { en: 'it already exists', zh: '已存在' }],
+  ['EACCES', { en: 'permission denied', zh: '当前用户没有权限' }],
+  ['EPERM', { en: 'permission denied', zh: '当前用户没有权限' }],
   ['EROFS', { en: 'the medium is read-only', zh: '存储介质为只读' }],
   ['ENOSPC', { en: 'no space is left', zh: '空间不足' }],
-  ['EFBIG', { en: 'the file system takes no file of this size', zh: '文件系统不支持这么大的文件' }],
-  ['EIO', { en: 'the medium fails', zh: '存储介质读写出错' }],
-  ['ENOTFOUND', { en: 'the name is not known', zh: '无法解析该名称' }],
+  ['EFBIG', { en: 'the file is too large for the file system', zh: '文件系统不支持这么大的文件' }],
+  ['EIO', { en: 'I/O error on the medium', zh: '存储介质读写出错' }],
+  ['ENOTFOUND', { en: 'the name cannot be resolved', zh: '无法解析该名称' }],
   ['EAI_AGAIN', { en: 'no DNS server answers', zh: 'DNS 服务器无应答' }],
   ['ECONNREFUSED', { en: 'the connection is refused', zh: '连接被拒绝' }],
-  ['ECONNRESET', { en: 'the connection was cut off', zh: '连接被中断' }],
+  ['ECONNRESET', { en: 'the connection was reset', zh: '连接被中断' }],
   ['ETIMEDOUT', { en: 'nothing answers', zh: '没有应答' }],
   ['EHOSTUNREACH', { en: 'there is no route to it', zh: '没有到达该地址的路由' }],
   ['ENETUNREACH', { en: 'there is no route to it', zh: '没有到达该地址的路由' }],
@@ -28,8 +28,8 @@ const codes: ReadonlyMap<string, Readonly<Record<Language, string>>> = new Map([
   ['not a certificate', { en: 'it is not a certificate', zh: '内容不是证书' }],
 ]);
 
-/** Reasons that Barque and its YAML reader give in English, and what they are in Chinese; * stands for a name or a number. */
-const reasons: Readonly<Record<string, string>> = {
+/** Chinese translations of the English reasons that Barque and its YAML parser report; * stands for a name or a number. */
+const chineseReasons: Readonly<Record<string, string>> = {
   'it ends too early': '内容不完整',
   'it is cut short': '内容不完整',
   'it is cut short: it has * bytes, and something of it lies at *': '内容不完整：共 * 字节，但有内容位于 *',
@@ -144,21 +144,21 @@ const reasons: Readonly<Record<string, string>> = {
   'unexpected end of the stream within a single quoted scalar': '单引号没有闭合',
 };
 
-const escaped = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
-/** Those with names in them, as expressions. */
-const named = Object.entries(reasons).flatMap(([reason, chinese]) =>
-  reason.includes('*') ? [{ reason: new RegExp(`^${reason.split('*').map(escaped).join('(.{1,300}?)')}$`), chinese }] : [],
+const escapeRegExp = (text: string): string => text.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&');
+/** The reasons that contain placeholders, as regular expressions. */
+const reasonPatterns = Object.entries(chineseReasons).flatMap(([reason, chinese]) =>
+  reason.includes('*') ? [{ reason: new RegExp(`^${reason.split('*').map(escapeRegExp).join('(.{1,300}?)')}$`), chinese }] : [],
 );
 
-function inChinese(reason: string): string | undefined {
-  if (Object.hasOwn(reasons, reason)) return reasons[reason];
-  for (const { reason: expression, chinese } of named) {
+function translateToChinese(reason: string): string | undefined {
+  if (Object.hasOwn(chineseReasons, reason)) return chineseReasons[reason];
+  for (const { reason: expression, chinese } of reasonPatterns) {
     const names = expression.exec(reason)?.slice(1);
     if (names) return chinese.replace(/\*/g, () => names.shift() ?? '');
   }
   return undefined;
 }
 
-/** The reason in words: an error code, or what Barque found wrong with a content. An unknown one is shown unchanged. */
+/** Localises a reason: an error code, or a defect that Barque found in some content. An unknown reason is returned unchanged. */
 export const because = (reason: string, language: Language): string =>
-  codes.get(reason)?.[language] ?? (language === 'zh' ? inChinese(reason) : undefined) ?? reason;
+  errorCodes.get(reason)?.[language] ?? (language === 'zh' ? translateToChinese(reason) : undefined) ?? reason;

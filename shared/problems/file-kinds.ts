@@ -1,9 +1,9 @@
 import type { Words } from '../model/language.ts';
 
-interface FileWords {
-  /** What people call such a file. */
+interface FileKindLabels {
+  /** The common name of this kind of file. */
   readonly name: Words;
-  /** What to do where nothing can be taken of it. */
+  /** The remedy if nothing can be imported from it. */
   readonly instead?: Words;
 }
 
@@ -34,7 +34,7 @@ const kinds = {
   },
   template: {
     name: { en: 'a template, which its tool has yet to fill in', zh: '尚未填充的模板' },
-    instead: { en: 'Give the file that the tool makes of it', zh: '请使用该工具由模板生成的文件' },
+    instead: { en: 'Use the file that the tool renders from it', zh: '请使用该工具由模板生成的文件' },
   },
   'private-key': {
     name: { en: 'a key or a certificate', zh: '密钥或证书' },
@@ -60,7 +60,7 @@ const kinds = {
   },
   playbook: {
     name: { en: 'an Ansible playbook', zh: 'Ansible playbook' },
-    instead: { en: 'Give the inventory that it is run with', zh: '请使用运行它时的清单' },
+    instead: { en: 'Use the inventory that it is run with', zh: '请使用运行它时的清单' },
   },
   document: {
     name: { en: 'YAML or JSON of an unknown kind', zh: '未知类型的 YAML 或 JSON' },
@@ -72,11 +72,11 @@ const kinds = {
   },
   binary: {
     name: { en: 'no text', zh: '非文本文件' },
-    instead: { en: 'Give a text, a CSV file or a workbook (.xlsx)', zh: '请使用文本、CSV 文件或工作簿（.xlsx）' },
+    instead: { en: 'Use a text file, a CSV file or a workbook (.xlsx)', zh: '请使用文本、CSV 文件或工作簿（.xlsx）' },
   },
-} as const satisfies Record<string, FileWords>;
+} as const satisfies Record<string, FileKindLabels>;
 
-/** Files that Barque knows by what is in them. */
+/** The kinds of files that Barque recognises by their content. */
 export type FileKind = keyof typeof kinds;
 
-export const fileKinds: Readonly<Record<FileKind, FileWords>> = kinds;
+export const fileKinds: Readonly<Record<FileKind, FileKindLabels>> = kinds;

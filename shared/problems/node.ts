@@ -1,10 +1,11 @@
 import { kind } from './define.ts';
 import { longerLimits } from './slow-hosts.ts';
 
-const lives = { alive: 'is connected now', busy: 'is gone, but its commands still run', gone: 'is gone' };
-const livesZh = { alive: '仍在连接中', busy: '已断开，但其命令仍在运行', gone: '已断开' };
-const life = <V>(words: Readonly<Record<keyof typeof lives, V>>, key: string): V =>
-  key === 'alive' || key === 'busy' ? words[key] : words.gone;
+/** The state of the run that holds a host's lease, by the `life` parameter. */
+const holderStates = { alive: 'is connected now', busy: 'is gone, but its commands still run', gone: 'is gone' };
+const holderStatesZh = { alive: '仍在连接中', busy: '已断开，但其命令仍在运行', gone: '已断开' };
+const describeHolder = <V>(labels: Readonly<Record<keyof typeof holderStates, V>>, key: string): V =>
+  key === 'alive' || key === 'busy' ? labels[key] : labels.gone;
 
 /** Problems with a host that the node helper reports. */
 export const nodeProblems = {
@@ -30,7 +31,7 @@ export const nodeProblems = {
       found: `nothing for ${p.seconds} s after "${p.verb}"`,
       expected: 'an answer',
       remedies: [
-        'Look at the host: a full or failing disk, no memory left, a service that hangs while it starts',
+        'Check the host for a full or failing disk, no memory left, a service that hangs while it starts',
         'Then resume the run: finished work is not repeated',
         longerLimits.en,
       ],
@@ -104,7 +105,7 @@ export const nodeProblems = {
     retry: true,
     en: (p) => ({
       what: 'Another run is working on this host',
-      found: `${p.who} (run ${p.run}), who ${life(lives, p.life)}`,
+      found: `${p.who} (run ${p.run}), who ${describeHolder(holderStates, p.life)}`,
       expected: 'one run at a time on a host',
       remedies: [
         'Wait until that run has ended',
@@ -118,7 +119,7 @@ export const nodeProblems = {
     }),
     zh: (p) => ({
       what: '其他人正在操作这台主机',
-      found: `${p.who}（运行 ${p.run}），${life(livesZh, p.life)}`,
+      found: `${p.who}（运行 ${p.run}），${describeHolder(holderStatesZh, p.life)}`,
       expected: '一台主机上同一时间只能有一次运行',
       remedies: [
         '等待该运行结束',

@@ -1,17 +1,17 @@
 import { kind } from './define.ts';
 
-/** Problems with telling somebody about the end of a run. They never change its result. */
+/** Problems with sending a notification when a run ends. They never change the run's result. */
 export const notifyProblems = {
   'notify.not-sent': kind<{ host: string; reason: string }>({
     retry: true,
     en: ({ host, reason }) => ({
       what: 'The notification was not accepted',
       found: `${host}: ${reason}`,
-      expected: 'an answer within ten seconds that the message was taken',
+      expected: 'an answer within ten seconds that the message was accepted',
       remedies: [
         'Copy the address of the webhook again, completely',
         'For DingTalk, use the keyword `Barque` as the security setting of the robot',
-        'Check that this computer reaches that service',
+        'Check that this machine can reach that service',
       ],
     }),
     zh: ({ host, reason }) => ({

@@ -32,23 +32,23 @@ export function problem<C extends ProblemCode>(
 
 const kindOf = (code: ProblemCode): ProblemKind<ProblemParams> => catalog[code] as ProblemKind<ProblemParams>;
 
-function textFor(reader: Reader, { code, params }: Problem, language: Language): ProblemText {
+function renderText(reader: Reader, { code, params }: Problem, language: Language): ProblemText {
   const { what, found, expected, remedies } = kindOf(code)[language](params);
   return { what: saidTo(reader, what), found, expected: saidTo(reader, expected), remedies: sentencesFor(reader, remedies) };
 }
 
 /** A problem's text in one language, for the command line and for documents. */
-export const explain = (p: Problem, language: Language): ProblemText => textFor('cli', p, language);
+export const explain = (p: Problem, language: Language): ProblemText => renderText('cli', p, language);
 
-/** The same for the window: it names pages and buttons where the command line names commands and options. */
-export const explainInWindow = (p: Problem, language: Language): ProblemText => textFor('window', p, language);
+/** A problem's text for the UI, which names pages and buttons instead of commands and options. */
+export const explainInWindow = (p: Problem, language: Language): ProblemText => renderText('window', p, language);
 
 /** Whether trying again without any change may succeed. */
 export const mayRetry = (p: Problem): boolean => kindOf(p.code).retry;
 
 export const isNotice = (p: Problem): boolean => kindOf(p.code).isNotice === true;
 
-/** Throws problems as an exception. People see only the problems, never the message. */
+/** An exception that carries problems. Users see only the problems, never the message. */
 export class ProblemError extends Error {
   override readonly name = 'ProblemError';
   readonly problems: readonly [Problem, ...Problem[]];

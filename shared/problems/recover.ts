@@ -1,6 +1,6 @@
 import { kind, list } from './define.ts';
 
-/** What stands in the way of making a new workspace for a cluster whose workspace was lost. */
+/** Problems with recovering a lost workspace from its cluster. */
 export const recoverProblems = {
   'recover.in-use': kind<{ path: string }>({
     retry: false,
@@ -21,7 +21,7 @@ export const recoverProblems = {
     retry: true,
     en: (p) => ({
       what: 'There is no cluster of Barque on these hosts',
-      found: `no mark on ${list(p.hosts)}`,
+      found: `no cluster marker on ${list(p.hosts)}`,
       expected: 'at least one master of the cluster',
       remedies: ['Check the addresses in the spec'],
     }),

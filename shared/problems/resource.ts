@@ -2,12 +2,12 @@ import { kind, list } from './define.ts';
 import { aspectWords, resourceWords } from '../plan/resources/words.ts';
 import { longerLimits } from './slow-hosts.ts';
 
-/** Problems while changing a host to match the plan. */
+/** Problems while reconciling a host with the plan. */
 export const resourceProblems = {
   'resource.not-in-place': kind<{ resource: string; aspect: string; found: string; wanted: string }>({
     retry: true,
     en: (p) => ({
-      what: `A change did not last: ${resourceWords(p.resource, 'en')}`,
+      what: `A change was reverted: ${resourceWords(p.resource, 'en')}`,
       found: aspectWords(p.aspect, p.found, 'en'),
       expected: aspectWords(p.aspect, p.wanted, 'en'),
       remedies: [
@@ -86,7 +86,7 @@ export const resourceProblems = {
       found: `its state is ${p.state}; the end of its log is below`,
       expected: 'the service running',
       remedies: [
-        `Correct the cause that its log names (all of it: \`journalctl -u ${p.unit}\` on the host)`,
+        `Correct the cause that its log names (full log: \`journalctl -u ${p.unit}\` on the host)`,
         'Then resume the run: the service is started again',
       ],
     }),
@@ -104,7 +104,7 @@ export const resourceProblems = {
       found: `it was started, and ${p.seconds} s later it still did not answer; the test and the end of its log are below`,
       expected: 'the service answering',
       remedies: [
-        `Correct the cause that its log names (all of it: \`journalctl -u ${p.unit}\` on the host)`,
+        `Correct the cause that its log names (full log: \`journalctl -u ${p.unit}\` on the host)`,
         'Then resume the run: the service is started again',
         longerLimits.en,
       ],
@@ -128,10 +128,10 @@ export const resourceProblems = {
         p.others.length === 0
           ? `all others answered it, and after ${p.seconds} s it still did not work; the end of its log is below`
           : `after ${p.seconds} s there was still no answer from ${list(p.others)}; the end of its log is below`,
-      expected: 'a majority of the members running and reaching each other',
+      expected: 'a quorum of members that run and can reach each other',
       remedies: [
         p.others.length === 0
-          ? `Find out from its log what it waits for (all of it: \`journalctl -u ${p.unit}\` on the host)`
+          ? `Find out from its log what it waits for (full log: \`journalctl -u ${p.unit}\` on the host)`
           : `Check on ${list(p.others)} whether ${p.unit} runs (\`systemctl status ${p.unit}\`), and whether the hosts reach each other`,
         'Do not empty its data directory: it is not damaged',
         'Then resume the run: the service continues by itself as soon as the others are there',
@@ -173,7 +173,7 @@ export const resourceProblems = {
     en: (p) => ({
       what: `A command took too long and was stopped: ${p.command}`,
       found: `still running after ${p.seconds} s; the end of its output is below`,
-      expected: `an end within ${p.seconds} s`,
+      expected: `completion within ${p.seconds} s`,
       remedies: ['Find out from its output what it waited for, correct that, and resume the run', longerLimits.en],
     }),
     zh: (p) => ({
@@ -283,7 +283,7 @@ export const resourceProblems = {
   'manifest.unchecked': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'It is unknown whether a manifest would replace objects of others',
+      what: 'It is unknown whether a manifest would replace objects that Barque did not create',
       found: 'kubectl get failed, or its answer cannot be read',
       expected: 'a list of the objects that exist',
       remedies: ['Correct the cause that kubectl names, and try again'],

@@ -1,5 +1,4 @@
-import { kind } from './define.ts';
-import { savedAs } from './saved-as.ts';
+import { kind, savedAs } from './define.ts';
 
 /** Problems with becoming root on a host that was reached. */
 export const rootProblems = {

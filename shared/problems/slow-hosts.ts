@@ -1,7 +1,7 @@
 import type { Language } from '../model/language.ts';
 import type { Sentence } from '../model/sentence.ts';
 
-/** The remedy of a problem that a slow host may have caused. */
+/** The remedy for a problem that a slow host may have caused. */
 export const longerLimits: Readonly<Record<Language, Sentence>> = {
   en: {
     cli: 'If the hosts are only slow, raise the time limits: add --timeout-factor 3',
@@ -13,7 +13,7 @@ export const longerLimits: Readonly<Record<Language, Sentence>> = {
   },
 };
 
-const afterTimeLimit = [
+const timeoutCodes = [
   'command.failed',
   'command.not-shown',
   'command.timeout',
@@ -30,5 +30,5 @@ const afterTimeLimit = [
   'service.waits',
 ];
 
-/** Whether a problem may come from a time limit, of Barque or of a program that it runs. */
-export const mayBeSlowness = ({ code }: { readonly code: string }): boolean => afterTimeLimit.includes(code);
+/** Whether a problem may be caused by a timeout, either Barque's or that of a program it runs. */
+export const mayBeSlowness = ({ code }: { readonly code: string }): boolean => timeoutCodes.includes(code);

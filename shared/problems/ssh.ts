@@ -1,22 +1,21 @@
-import { kind } from './define.ts';
-import { savedAs } from './saved-as.ts';
+import { kind, savedAs } from './define.ts';
 
 /** Why an SSH connection failed. */
-export type UnreachableReason = keyof typeof unreachable;
+export type UnreachableReason = keyof typeof unreachableReasons;
 
-const unreachable = {
+const unreachableReasons = {
   refused: { en: 'the connection is refused: nothing listens there', zh: '连接被拒绝：该端口上没有服务在监听' },
   'no-route': { en: 'there is no route to it', zh: '没有到达该地址的路由' },
   timeout: { en: 'nothing answers (timeout)', zh: '没有应答（超时）' },
-  dns: { en: 'the name is not known', zh: '无法解析该名称' },
-  'not-ssh': { en: 'what answers there does not speak SSH', zh: '该端口上的服务不是 SSH' },
+  dns: { en: 'the name cannot be resolved', zh: '无法解析该名称' },
+  'not-ssh': { en: 'the service on that port is not SSH', zh: '该端口上的服务不是 SSH' },
   silent: { en: 'the connection is accepted, but no SSH server answers on it', zh: '连接已建立，但没有 SSH 服务应答' },
   closed: {
     en: 'the connection is closed before anyone could log in (too many connections, or an address filter?)',
     zh: '连接在登录之前被关闭（连接数过多或有地址过滤？）',
   },
   'turned-away': {
-    en: 'sshd turns this machine away for now: after failed logins (PerSourcePenalties), or while too many are in progress (MaxStartups)',
+    en: 'sshd temporarily rejects this machine: after failed logins (PerSourcePenalties), or while too many are in progress (MaxStartups)',
     zh: 'sshd 暂时拒绝本机的连接：此前登录失败过（PerSourcePenalties），或同时进行的登录过多（MaxStartups）',
   },
   'only-root': {
@@ -37,7 +36,7 @@ const methods: Record<string, { en: string; zh: string }> = {
   agent: { en: 'SSH agent', zh: 'SSH 代理（agent）' },
   'keyboard-interactive': { en: 'keyboard-interactive login', zh: '键盘交互登录' },
 };
-const method = (name: string, language: 'en' | 'zh') => methods[name]?.[language] ?? name;
+const methodLabel = (name: string, language: 'en' | 'zh') => methods[name]?.[language] ?? name;
 
 const keyFaults = {
   'passphrase-missing': { en: 'it is encrypted and the spec names no passphrase', zh: '私钥已加密，但配置中没有指定口令' },
@@ -57,7 +56,7 @@ export const sshProblems = {
     retry: true,
     en: (p) => ({
       what: 'The host cannot be reached by SSH',
-      found: `${p.address}:${p.port}: ${unreachable[p.reason].en}`,
+      found: `${p.address}:${p.port}: ${unreachableReasons[p.reason].en}`,
       expected: 'an SSH server that answers there',
       remedies:
         p.reason === 'turned-away'
@@ -72,7 +71,7 @@ export const sshProblems = {
     }),
     zh: (p) => ({
       what: '无法通过 SSH 连接主机',
-      found: `${p.address}:${p.port}：${unreachable[p.reason].zh}`,
+      found: `${p.address}:${p.port}：${unreachableReasons[p.reason].zh}`,
       expected: '该地址上有 SSH 服务应答',
       remedies:
         p.reason === 'turned-away'
@@ -156,7 +155,7 @@ export const sshProblems = {
     retry: false,
     en: (p) => ({
       what: 'The host refused the login',
-      found: `user ${p.user}, ${method(p.method, 'en')}${savedAs(p.secret, 'en')}: refused`,
+      found: `user ${p.user}, ${methodLabel(p.method, 'en')}${savedAs(p.secret, 'en')}: refused`,
       expected: 'a login that the host accepts',
       remedies: [
         'Check the user and the secret; it was tried once and on this host only, so that no account is locked',
@@ -165,7 +164,7 @@ export const sshProblems = {
     }),
     zh: (p) => ({
       what: '主机拒绝登录',
-      found: `用户 ${p.user}，${method(p.method, 'zh')}${savedAs(p.secret, 'zh')}：被拒绝`,
+      found: `用户 ${p.user}，${methodLabel(p.method, 'zh')}${savedAs(p.secret, 'zh')}：被拒绝`,
       expected: '主机接受的登录凭据',
       remedies: [
         '检查用户和凭据；只在这一台主机上尝试了一次，以免账号被锁定',
@@ -177,7 +176,7 @@ export const sshProblems = {
     retry: false,
     en: (p) => ({
       what: 'The host ended the connection while it was checking the login',
-      found: `user ${p.user}, ${method(p.method, 'en')}${savedAs(p.secret, 'en')}: no answer, connection closed`,
+      found: `user ${p.user}, ${methodLabel(p.method, 'en')}${savedAs(p.secret, 'en')}: no answer, connection closed`,
       expected: 'a login that the host accepts or refuses',
       remedies: [
         "Look into the host's sshd log: the account may be locked, expired or barred by PAM",
@@ -186,7 +185,7 @@ export const sshProblems = {
     }),
     zh: (p) => ({
       what: '主机在验证登录时断开了连接',
-      found: `用户 ${p.user}，${method(p.method, 'zh')}${savedAs(p.secret, 'zh')}：没有答复，连接被关闭`,
+      found: `用户 ${p.user}，${methodLabel(p.method, 'zh')}${savedAs(p.secret, 'zh')}：没有答复，连接被关闭`,
       expected: '主机接受或拒绝登录',
       remedies: ['查看主机的 sshd 日志：账号可能被锁定、过期或被 PAM 禁止', '未在其他主机上尝试，以免账号被锁定'],
     }),
@@ -211,13 +210,13 @@ export const sshProblems = {
     en: (p) => ({
       what: 'The host does not offer the login method in the spec',
       found: `offered to ${p.user}: ${p.offered.join(', ') || 'nothing'}`,
-      expected: method(p.method, 'en'),
+      expected: methodLabel(p.method, 'en'),
       remedies: ['Choose another authentication in the spec, or allow this one in sshd_config'],
     }),
     zh: (p) => ({
       what: '主机不提供配置中指定的登录方式',
       found: `向 ${p.user} 提供的方式：${p.offered.join('、') || '无'}`,
-      expected: method(p.method, 'zh'),
+      expected: methodLabel(p.method, 'zh'),
       remedies: ['在配置中选择其他认证方式，或在 sshd_config 中允许该方式'],
     }),
   }),
@@ -242,7 +241,7 @@ export const sshProblems = {
       what: 'The private key cannot be used',
       found: `secret "${p.secret}": ${keyFaults[p.fault].en}`,
       expected: 'a private key in OpenSSH or PEM form, and its passphrase if it has one',
-      remedies: ['Correct the secret or its passphrase', '`ssh-keygen -p -f FILE` writes a key anew in OpenSSH form'],
+      remedies: ['Correct the secret or its passphrase', '`ssh-keygen -p -f FILE` rewrites a key in OpenSSH format'],
     }),
     zh: (p) => ({
       what: '无法使用该私钥',

@@ -3,7 +3,7 @@ import { explain, problem } from './problem.ts';
 import { waitingFor, waitingWords } from '../operations/run/waiting.ts';
 import { unmet, unmetWords } from './unmet.ts';
 
-describe('the reasons of a failed test', () => {
+describe('the reasons why a health check has not passed', () => {
   test('are translated when they are shown', () => {
     expect(unmetWords(unmet('not-ready', 'kube-apiserver'), 'en')).toBe('kube-apiserver is not ready');
     expect(unmetWords(unmet('not-ready', 'kube-apiserver'), 'zh')).toBe('kube-apiserver 未就绪');
@@ -16,7 +16,7 @@ describe('the reasons of a failed test', () => {
       expect([unmetWords(text, 'en'), unmetWords(text, 'zh')]).toEqual([text, text]);
   });
 
-  test('are combined for a waiting step and for a failed test', () => {
+  test('are joined into one text for a waiting step and for a failed health check', () => {
     const all = [unmet('etcd-members', '2/3'), 'w1'];
     expect(waitingWords(waitingFor(all), 'en')).toBe('2/3 members of etcd, w1');
     expect(waitingWords(waitingFor(all), 'zh')).toBe('etcd 成员 2/3、w1');

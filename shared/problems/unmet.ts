@@ -1,14 +1,15 @@
 import type { Language } from '../model/language.ts';
 
-type Words = Readonly<Record<Language, (about: string) => string>>;
+type Messages = Readonly<Record<Language, (detail: string) => string>>;
 
+/** The keys are stored in journals, so they cannot be renamed. */
 const kinds = {
   'api-silent': { en: () => 'the API does not answer', zh: () => 'API 无应答' },
   'not-healthy': { en: (name) => `${name} is not healthy yet`, zh: (name) => `${name} 尚未恢复健康` },
   'etcd-silent': { en: () => 'etcd does not answer', zh: () => 'etcd 无应答' },
   'etcd-members': { en: (counts) => `${counts} members of etcd`, zh: (counts) => `etcd 成员 ${counts}` },
   'etcd-differs': {
-    en: (count) => `${count} different states of the data of etcd`,
+    en: (count) => `${count} different versions of the etcd data`,
     zh: (count) => `etcd 数据存在 ${count} 种不同状态`,
   },
   'etcd-alarm': { en: (alarm) => `etcd has the alarm ${alarm}`, zh: (alarm) => `etcd 存在 ${alarm} 告警` },
@@ -17,8 +18,8 @@ const kinds = {
   'still-runs': { en: (name) => `${name} still runs`, zh: (name) => `${name} 仍在运行` },
   'etcd-away': { en: (name) => `the etcd member ${name} does not answer`, zh: (name) => `etcd 成员 ${name} 无应答` },
   'etcd-learns': {
-    en: (about) => `the etcd member ${about.replace(' ', ' has ')} of the log`,
-    zh: (about) => `etcd 成员 ${about.replace(' ', ' 已同步日志 ')}`,
+    en: (detail) => `the etcd member ${detail.replace(' ', ' has ')} of the log`,
+    zh: (detail) => `etcd 成员 ${detail.replace(' ', ' 已同步日志 ')}`,
   },
   'etcd-unlisted': { en: (name) => `etcd does not list ${name}`, zh: (name) => `etcd 成员列表中没有 ${name}` },
   'etcd-unstarted': {
@@ -30,35 +31,35 @@ const kinds = {
     zh: (name) => `${name} 仍在加入 etcd`,
   },
   'etcd-lives': {
-    en: (name) => `the etcd member ${name} answers, and its host has no data of it`,
+    en: (name) => `the etcd member ${name} responds, but its host has no etcd data`,
     zh: (name) => `etcd 成员 ${name} 有应答，但其主机上没有它的数据`,
   },
   'etcd-majority': {
-    en: (counts) => `without it only ${counts.replace('/', ' of ')} members of etcd would be there`,
+    en: (counts) => `without it only ${counts.replace('/', ' of ')} etcd members would be available`,
     zh: (counts) => `移除后 etcd 成员只剩 ${counts} 可用`,
   },
-  'etcd-itself': { en: (name) => `${name} cannot take itself out of etcd`, zh: (name) => `${name} 不能将自身移出 etcd` },
-  'no-other-member': { en: () => 'there is no other member of etcd to lead', zh: () => '没有其他 etcd 成员可任 leader' },
+  'etcd-itself': { en: (name) => `${name} cannot remove itself from etcd`, zh: (name) => `${name} 不能将自身移出 etcd` },
+  'no-other-member': { en: () => 'no other etcd member can become leader', zh: () => '没有其他 etcd 成员可任 leader' },
   'leader-stays': { en: () => 'the leadership of etcd did not move', zh: () => 'etcd 的 leader 未能转移' },
-  'no-certificate': { en: (about) => `no certificate: ${about}`, zh: (about) => `没有证书：${about}` },
+  'no-certificate': { en: (detail) => `no certificate: ${detail}`, zh: (detail) => `没有证书：${detail}` },
   'certificate-validity': {
-    en: (about) => `not valid for as long as the spec says: ${about.replace(/ (\S+)$/, ' (until $1)')}`,
-    zh: (about) => `有效期与配置不符：${about.replace(/ (\S+)$/, '（至 $1）')}`,
+    en: (detail) => `not valid for as long as the spec says: ${detail.replace(/ (\S+)$/, ' (until $1)')}`,
+    zh: (detail) => `有效期与配置不符：${detail.replace(/ (\S+)$/, '（至 $1）')}`,
   },
   'fewer-ready': {
-    en: (about) => about.replace(/ (\d+)\/(\d+)$/, ' has $1 of $2 pods Ready'),
-    zh: (about) => about.replace(/ (\d+)\/(\d+)$/, ' 应有 $2 个 Pod 就绪，目前 $1 个'),
+    en: (detail) => detail.replace(/ (\d+)\/(\d+)$/, ' has $1 of $2 pods Ready'),
+    zh: (detail) => detail.replace(/ (\d+)\/(\d+)$/, ' 应有 $2 个 Pod 就绪，目前 $1 个'),
   },
   'no-pods': { en: () => 'there are no pods yet', zh: () => '尚无 Pod' },
-  'pods-to-come': { en: (count) => `${count} pods to come`, zh: (count) => `还差 ${count} 个 Pod` },
+  'pods-to-come': { en: (count) => `${count} more pods expected`, zh: (count) => `还差 ${count} 个 Pod` },
   // only in journals of earlier versions
   'namespace-going': {
     en: (name) => `the namespace ${name} is still being removed`,
     zh: (name) => `命名空间 ${name} 仍在删除中`,
   },
   unreached: {
-    en: (about) => about.replace(' ', ' does not reach '),
-    zh: (about) => about.replace(' ', ' 无法访问 '),
+    en: (detail) => detail.replace(' ', ' does not reach '),
+    zh: (detail) => detail.replace(' ', ' 无法访问 '),
   },
   'not-ready': { en: (name) => `${name} is not ready`, zh: (name) => `${name} 未就绪` },
   'not-reported': {
@@ -69,14 +70,17 @@ const kinds = {
     en: (name) => `the status of ${name} is about containers that no longer run`,
     zh: (name) => `${name} 的状态已过时，其中的容器已不在运行`,
   },
-  'not-running': { en: (name) => `${name} is not seen running`, zh: (name) => `${name} 未在运行` },
+  'not-running': { en: (name) => `${name} is not running`, zh: (name) => `${name} 未在运行` },
   'older-files': { en: (name) => `${name} runs with older files`, zh: (name) => `${name} 仍在使用旧文件` },
-  'no-clock': { en: () => 'the host does not tell the time', zh: () => '主机没有给出时间' },
+  'no-clock': { en: () => 'the host does not tell the time', zh: () => '无法读取主机的时钟' },
   'still-held': { en: (address) => `it still holds ${address}`, zh: (address) => `仍持有 ${address}` },
-  'held-by-none': { en: (address) => `nobody holds ${address}`, zh: (address) => `没有主机持有 ${address}` },
+  'held-by-none': { en: (address) => `no host holds ${address}`, zh: (address) => `没有主机持有 ${address}` },
   'held-by-several': { en: (hosts) => `held by several: ${hosts}`, zh: (hosts) => `同时被多台主机持有：${hosts}` },
-  'not-in-pool': { en: (about) => `not in the pool of a director: ${about}`, zh: (about) => `不在调度器的后端池中：${about}` },
-  'not-served': { en: (about) => `not served: ${about}`, zh: (about) => `未提供服务：${about}` },
+  'not-in-pool': {
+    en: (detail) => `not in the pool of a director: ${detail}`,
+    zh: (detail) => `不在调度器的后端池中：${detail}`,
+  },
+  'not-served': { en: (detail) => `not served: ${detail}`, zh: (detail) => `未提供服务：${detail}` },
   connection: {
     en: (host) => `the connection to ${host} is lost`,
     zh: (host) => `与 ${host} 的连接已断开`,
@@ -89,28 +93,28 @@ const kinds = {
   starting: { en: (unit) => `${unit} is still starting`, zh: (unit) => `${unit} 仍在启动` },
   'no-answer': { en: (unit) => `${unit} does not answer`, zh: (unit) => `${unit} 无应答` },
   more: { en: (count) => `${count} more`, zh: (count) => `另有 ${count} 项` },
-} satisfies Readonly<Record<string, Words>>;
+} satisfies Readonly<Record<string, Messages>>;
 
 export type UnmetKind = keyof typeof kinds;
 
 /**
- * The reason why a test has not passed yet. It is stored as text in journals and problems, and translated when it is shown. Text
- * without a translation, such as a name or the output of a program, is shown unchanged.
+ * Encodes why a health check has not passed yet. The reason is stored as text in journals and problems, and translated when it is
+ * shown. Text without a translation, such as a name or the output of a program, is shown unchanged.
  */
-export const unmet = (kind: UnmetKind, about: string | number = ''): string => `${kind}: ${about}`;
+export const unmet = (kind: UnmetKind, detail: string | number = ''): string => `${kind}: ${detail}`;
 
 const isKind = (name: string): name is UnmetKind => Object.hasOwn(kinds, name);
 
-/** Translates it. */
+/** Translates a reason that `unmet` encoded. */
 export function unmetWords(text: string, language: Language): string {
-  const at = text.indexOf(': ');
-  const kind = text.slice(0, at);
-  return at > 0 && isKind(kind) ? kinds[kind][language](text.slice(at + 2)) : text;
+  const separator = text.indexOf(': ');
+  const kind = text.slice(0, separator);
+  return separator > 0 && isKind(kind) ? kinds[kind][language](text.slice(separator + 2)) : text;
 }
 
-/** How many names are listed. */
-const enough = 20;
+/** The maximum number of reasons to list. */
+const maxReasons = 20;
 
-/** The first reasons, and how many more there are. */
-export const bounded = (all: readonly string[]): string[] =>
-  all.length <= enough ? [...all] : [...all.slice(0, enough), unmet('more', all.length - enough)];
+/** Truncates a list of reasons, and appends the number of omitted ones. */
+export const bounded = (reasons: readonly string[]): string[] =>
+  reasons.length <= maxReasons ? [...reasons] : [...reasons.slice(0, maxReasons), unmet('more', reasons.length - maxReasons)];

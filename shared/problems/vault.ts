@@ -27,8 +27,8 @@ export const vaultProblems = {
   'vault.no-system': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The key store of this computer is not available',
-      found: 'no keychain, DPAPI or secret service that Barque can ask, or Barque runs in a browser',
+      what: 'The keyring of this machine is not available',
+      found: 'no keychain, DPAPI or secret service that Barque can use, or Barque runs in a browser',
       expected: 'the desktop application, on a system that keeps keys encrypted for its user',
       remedies: ['Open the vault with its passphrase', 'On Linux, start GNOME Keyring or KWallet before Barque'],
     }),
@@ -126,7 +126,7 @@ export const vaultProblems = {
   'vault.copy-differs': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The copy for the hand-over is not the same as the original',
+      what: 'The copy for the handover differs from the original',
       found: `${p.path} was opened again, and some of it is different`,
       expected: 'every key and every certificate of the workspace',
       remedies: ['Check the medium, and hand over to another one', 'Nothing was erased: the workspace has all of it'],

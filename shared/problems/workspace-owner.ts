@@ -1,8 +1,8 @@
 import { kind } from './define.ts';
 
 /**
- * Problems with a workspace that somebody else may have written. It decides which hosts are contacted, and which host keys are
- * trusted.
+ * Problems with a workspace that another user may have modified. This matters because the workspace decides which hosts are
+ * contacted and which host keys are trusted.
  */
 export const workspaceOwnerProblems = {
   'workspace.owner': kind<{ path: string; owner: number; user: number }>({

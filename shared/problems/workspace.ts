@@ -4,8 +4,8 @@ import type { Words } from '../model/language.ts';
 import { kind } from './define.ts';
 import { because } from './file-faults.ts';
 
-/** How a cluster gets another value of a setting that an apply does not change. */
-const otherValue = {
+/** The remedy for changing a setting that apply cannot change in place. */
+const immutableSettingRemedies = {
   'new-cluster': {
     en: 'To change it, deploy another cluster with another name in another workspace, and move your workloads there',
     zh: '如需不同的值，请用另一个名称和工作区新建集群，再迁移业务',
@@ -134,7 +134,7 @@ export const workspaceProblems = {
       remedies: ['等待其完成，或到该机器上停止它', `如果确认该机器或进程已不存在，请删除 ${p.path} 后重试`],
     }),
   }),
-  'spec.cannot-change': kind<{ path: string; was: string; wanted: string; way: keyof typeof otherValue }>({
+  'spec.cannot-change': kind<{ path: string; was: string; wanted: string; way: keyof typeof immutableSettingRemedies }>({
     retry: false,
     en: (p) => ({
       what: 'The spec changes something that cannot be changed in an existing cluster',
@@ -144,7 +144,7 @@ export const workspaceProblems = {
         `Set ${p.path} back to ${p.was}`,
         p.path === 'kubernetes.version'
           ? 'To change the version, upgrade the cluster. After an upgrade, the spec must have the new version'
-          : otherValue[p.way].en,
+          : immutableSettingRemedies[p.way].en,
       ],
     }),
     zh: (p) => ({
@@ -153,7 +153,9 @@ export const workspaceProblems = {
       expected: `${p.was}（集群建成时的值）`,
       remedies: [
         `将 ${p.path} 改回 ${p.was}`,
-        p.path === 'kubernetes.version' ? '要更改版本请升级集群。升级之后，配置中必须是新版本' : otherValue[p.way].zh,
+        p.path === 'kubernetes.version'
+          ? '要更改版本请升级集群。升级之后，配置中必须是新版本'
+          : immutableSettingRemedies[p.way].zh,
       ],
     }),
   }),

@@ -6,14 +6,14 @@ import { allowlistOf } from './allowlist.ts';
 const site = siteWith({ nodes: { w1: { storage: { root: '/data' } } } });
 const allowed = allowlistOf(site.spec, site.bundle);
 
-test('has the programs that a deployment installs, with the digests that they have on the host', () => {
+test('lists the binaries that a deployment installs, with their digests on the host', () => {
   const installed = planSite(site).steps.flatMap(({ resources }) => resources.filter((one) => one.kind === 'binary'));
   expect(new Map(allowed.filter(({ kind }) => kind === 'program').map(({ name, digest }) => [name, digest]))).toEqual(
     new Map(installed.map((one) => [one.path, one.installed])),
   );
 });
 
-test("has a node's own directories, and none that is inside another", () => {
+test("lists a node's custom directories, and omits nested ones", () => {
   const names = allowed.map(({ name }) => name);
   expect(names).toContain('/data/containerd');
   expect(names).not.toContain('/var/lib/barque/containerd');

@@ -6,41 +6,43 @@ import { arch } from '../model/scalars.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import { resolveStorage } from '../spec/resolve.ts';
 
-/** Something that a security agent must leave alone. */
+/** A directory, binary or image that a security agent must not block. */
 export interface Allowed {
   readonly kind: 'directory' | 'program' | 'image';
   /** A path, or the name of an image. */
   readonly name: string;
   readonly process?: string;
   readonly arch?: string;
-  /** Of the installed file, or of the image's manifest. */
+  /** The digest of the installed file, or of the image's manifest. */
   readonly digest?: string;
 }
 
-/** The directories of a cluster, and all programs and images that its bundle can bring to a host. */
+/** Lists the directories of a cluster, and all binaries and images that its bundle can install on a host. */
 export function allowlistOf(spec: ClusterSpec, bundle: BundleManifest): Allowed[] {
-  const data = spec.nodes
+  const dataDirectories = spec.nodes
     .map((node) => resolveStorage(spec, node))
     .flatMap(({ containerd, kubelet, etcd }) => [containerd, kubelet, etcd]);
-  const paths = [...new Set([layout.bin, layout.cniBin, layout.run, layout.state, ...data])];
+  const paths = [...new Set([layout.bin, layout.cniBin, layout.run, layout.state, ...dataDirectories])];
   return [
     ...paths
-      .filter((path) => !paths.some((above) => path.startsWith(`${above}/`)))
+      .filter((path) => !paths.some((parent) => path.startsWith(`${parent}/`)))
       .map((name): Allowed => ({ kind: 'directory', name })),
-    ...arch.options.flatMap((one) => {
-      const parts = bundle.parts.filter((part) => part.arch === one);
+    ...arch.options.flatMap((architecture) => {
+      const parts = bundle.parts.filter((part) => part.arch === architecture);
       const names = parts.filter(({ kind, name }) => kind === 'binary' && !name.startsWith('cni-')).map(({ name }) => name);
       return [
-        ...[...programs(bundle, one, names), ...cniPlugins(bundle, one)].map(({ path, installed }): Allowed => ({
-          kind: 'program',
-          name: path,
-          process: path.slice(path.lastIndexOf('/') + 1),
-          arch: one,
-          digest: installed,
-        })),
+        ...[...programs(bundle, architecture, names), ...cniPlugins(bundle, architecture)].map(
+          ({ path, installed }): Allowed => ({
+            kind: 'program',
+            name: path,
+            process: path.slice(path.lastIndexOf('/') + 1),
+            arch: architecture,
+            digest: installed,
+          }),
+        ),
         ...parts
           .filter(({ kind }) => kind === 'image')
-          .map(({ name, digest }): Allowed => ({ kind: 'image', name, arch: one, digest })),
+          .map(({ name, digest }): Allowed => ({ kind: 'image', name, arch: architecture, digest })),
       ];
     }),
   ];

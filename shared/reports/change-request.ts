@@ -5,7 +5,7 @@ import { type RunOperation, titlesOf } from '../operations/requests.ts';
 import { wordsOf } from '../operations/step-kinds.ts';
 import { explainInWindow, type Problem } from '../problems/problem.ts';
 
-/** A plan of an operation that was not started. */
+/** The plan of an operation that has not been started. */
 export interface PlannedChange {
   readonly operation: RunOperation;
   readonly cluster: string;
@@ -15,13 +15,13 @@ export interface PlannedChange {
   readonly steps: readonly Pick<PlannedStep, 'id' | 'title' | 'risk' | 'satisfied'>[];
 }
 
-const texts = {
+const messages = {
   en: {
     title: 'Change request',
     risks: 'Risks',
     none: 'The preflight checks found none.',
     steps: 'Steps',
-    final: 'cannot be undone',
+    irreversible: 'cannot be undone',
     approval: 'Approved by, and date:',
   },
   zh: {
@@ -29,40 +29,40 @@ const texts = {
     risks: '风险',
     none: '预检未发现风险。',
     steps: '步骤',
-    final: '不可撤销',
+    irreversible: '不可撤销',
     approval: '审批人及日期：',
   },
 };
 
 /** Names come from the cluster, and must not become markup. */
-const escaped = (text: string): string => text.replace(/\s+/g, ' ').replace(/[\\`*_<>[\]&]/g, '\\$&');
+const escapeMarkdown = (text: string): string => text.replace(/\s+/g, ' ').replace(/[\\`*_<>[\]&]/g, '\\$&');
 
-/** A document for whoever approves the change: Markdown, in Chinese and then in English. */
+/** Renders the change request for approval as Markdown, in Chinese and then in English. */
 export const changeRequest = (change: PlannedChange): string =>
-  (['zh', 'en'] as const).map((language) => part(change, language)).join('\n');
+  (['zh', 'en'] as const).map((language) => renderInLanguage(change, language)).join('\n');
 
-function part({ operation, cluster, practice, notes, warnings, steps }: PlannedChange, language: Language): string {
-  const say = texts[language];
+function renderInLanguage({ operation, cluster, practice, notes, warnings, steps }: PlannedChange, language: Language): string {
+  const msg = messages[language];
   const risks = warnings.flatMap(({ problem }) => {
     const { what, found, remedies } = explainInWindow(problem, language);
     return [
-      `- ${escaped(`${problem.host === undefined ? '' : `${problem.host}: `}${what}`)}`,
-      ...[found, ...remedies].map((line) => `  - ${escaped(line)}`),
+      `- ${escapeMarkdown(`${problem.host === undefined ? '' : `${problem.host}: `}${what}`)}`,
+      ...[found, ...remedies].map((line) => `  - ${escapeMarkdown(line)}`),
     ];
   });
-  const open = steps.filter(({ satisfied }) => !satisfied);
+  const pending = steps.filter(({ satisfied }) => !satisfied);
   const blocks = [
-    [`# ${say.title}: ${titlesOf(operation, language).name}, ${escaped(cluster)}`],
+    [`# ${msg.title}: ${titlesOf(operation, language).name}, ${escapeMarkdown(cluster)}`],
     practice ? [`**${practiceWords[language].note}**`] : [],
-    notes.map((note) => `- ${escaped(note[language])}`),
-    [`## ${say.risks}`],
-    risks.length > 0 ? risks : [say.none],
-    [`## ${say.steps}`],
-    open.map(
-      ({ id, title, risk }, at) =>
-        `${at + 1}. ${escaped(id.slice(title.length + 1))}: ${wordsOf(title, language)}${risk === 'irreversible' ? ` (**${say.final}**)` : ''}`,
+    notes.map((note) => `- ${escapeMarkdown(note[language])}`),
+    [`## ${msg.risks}`],
+    risks.length > 0 ? risks : [msg.none],
+    [`## ${msg.steps}`],
+    pending.map(
+      ({ id, title, risk }, index) =>
+        `${index + 1}. ${escapeMarkdown(id.slice(title.length + 1))}: ${wordsOf(title, language)}${risk === 'irreversible' ? ` (**${msg.irreversible}**)` : ''}`,
     ),
-    [say.approval],
+    [msg.approval],
   ];
   return blocks
     .filter((lines) => lines.length > 0)

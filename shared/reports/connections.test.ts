@@ -7,13 +7,13 @@ import { connectionSheet } from './connections.ts';
 
 const spec = specOf();
 
-test.each(['en', 'zh'] as const)('the connections of a cluster as a table, in %s', async (language) => {
+test.each(['en', 'zh'] as const)("renders a cluster's connections as a table, in %s", async (language) => {
   const { title, head, rows } = sheet.parse(connectionSheet(spec, language));
   const lines = [[title], head, ...rows].map((row) => row.join(' | '));
   await expect(`${lines.join('\n')}\n`).toMatchFileSnapshot(`golden/connections.${language}.txt`);
 });
 
-test('a load balancer, bastions, a registry and time servers are among them', () => {
+test('includes the load balancer, bastions, the registry and NTP servers', () => {
   const other = clusterSpec.parse({
     ...spec,
     endpoint: { kind: 'external', address: 'api.corp', port: 443 },
@@ -36,10 +36,10 @@ test('a load balancer, bastions, a registry and time servers are among them', ()
   expect(rows.join()).not.toContain('VRRP');
 });
 
-test("the endpoint's own hosts need SSH, the API servers and the traffic that it declares", () => {
+test("includes SSH, API and declared peer traffic for the endpoint's own hosts", () => {
   const { rows } = connectionSheet(lvsSpec(3, 4), 'en');
-  const own = rows.filter((row) => row.join().includes('LVS directors'));
-  expect(own.map(([from, , to, , protocol, port]) => [from, to, protocol, port].join(' | '))).toEqual([
+  const directorRows = rows.filter((row) => row.join().includes('LVS directors'));
+  expect(directorRows.map(([from, , to, , protocol, port]) => [from, to, protocol, port].join(' | '))).toEqual([
     'the computer that runs Barque | LVS directors | TCP | 22',
     'all nodes, LVS directors | masters | TCP | 6443',
     'LVS directors | LVS directors | VRRP (IP protocol 112) | ',

@@ -6,61 +6,64 @@ import type { Bastion, ClusterSpec } from '../spec/cluster-spec.ts';
 import { apiPort, resolveNode, type ResolvedNode } from '../spec/resolve.ts';
 import { endpointHostAddresses, endpointHostRows } from '../spec/endpoint-hosts.ts';
 
-/** Who is at one end of a connection: a group by its name, and its addresses as far as the spec has them. */
-interface End {
+/** One end of a connection: a named group, with its addresses if the spec has them. */
+interface Peer {
   readonly who: Words;
   readonly addresses: readonly string[];
 }
 
 /** Traffic that the network between hosts must let through. */
 export interface Connection {
-  readonly from: readonly End[];
-  readonly to: readonly End[];
+  readonly from: readonly Peer[];
+  readonly to: readonly Peer[];
   readonly protocol: 'tcp' | 'udp' | 'vrrp' | 'ipip';
   /** `6443` or `30000-32767`; VRRP is IP protocol 112 and has no ports. */
   readonly port: string;
   readonly why: Words;
 }
 
-const operator: End = { who: { en: 'the computer that runs Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
-const users: End = { who: { en: 'users of the cluster', zh: '集群使用者' }, addresses: [] };
+const operator: Peer = { who: { en: 'the computer that runs Barque', zh: '运行 Barque 的电脑' }, addresses: [] };
+const users: Peer = { who: { en: 'users of the cluster', zh: '集群使用者' }, addresses: [] };
 
-const named = (en: string, zh: string, ...addresses: readonly string[]): End => ({ who: { en, zh }, addresses });
+const peer = (en: string, zh: string, ...addresses: readonly string[]): Peer => ({ who: { en, zh }, addresses });
 
-/** Every connection of a cluster between hosts, and from outside of it. What pods send to other hosts comes from their node. */
+/**
+ * Lists every connection between a cluster's hosts and from outside. Pod traffic to other hosts counts as coming from the pod's
+ * node.
+ */
 export function connectionsOf(spec: ClusterSpec): Connection[] {
   const rows = spec.nodes.map((node) => resolveNode(spec, node));
-  const addresses = (of: readonly ResolvedNode[]) => of.map(({ nodeAddress }) => nodeAddress);
-  const masters = named('masters', 'master 节点', ...addresses(rows.filter(({ master }) => master)));
-  const nodes = named('all nodes', '全部节点', ...addresses(rows));
+  const addresses = (members: readonly ResolvedNode[]) => members.map(({ nodeAddress }) => nodeAddress);
+  const masters = peer('masters', 'master 节点', ...addresses(rows.filter(({ master }) => master)));
+  const nodes = peer('all nodes', '全部节点', ...addresses(rows));
   const { endpoint, registry, time, network } = spec;
   const { virtualAddress, virtualService, balancer } = endpointOf(endpoint);
   const sources = { masters: [masters], nodes: [nodes], pods: [], anybody: [nodes, users] };
-  const virtual = virtualAddress === undefined ? [] : [named('VIP', '虚拟 IP', virtualAddress)];
+  const vips = virtualAddress === undefined ? [] : [peer('VIP', '虚拟 IP', virtualAddress)];
   const declared = declaredHostsOf(endpoint.kind);
-  const endpointHosts: End[] = declared ? [{ who: declared.words.plural, addresses: endpointHostAddresses(spec) }] : [];
-  const balancers = [balancer ?? virtualService?.address ?? []].flat().map((one) => named('load balancer', '负载均衡', one));
+  const endpointHosts: Peer[] = declared ? [{ who: declared.words.plural, addresses: endpointHostAddresses(spec) }] : [];
+  const balancers = [balancer ?? virtualService?.address ?? []].flat().map((one) => peer('load balancer', '负载均衡', one));
   // SSH has rows of its own, since hosts may have different ports
   const flows = { ...spec, mutualTrust: false };
-  const everywhere = flowsTo('worker', flows, 0);
-  const received = flowsTo('master', flows, 0).map(({ protocol, port, clients: { who, why } }): Connection => {
+  const workerFlows = flowsTo('worker', flows, 0);
+  const inbound = flowsTo('master', flows, 0).map(({ protocol, port, clients: { who, why } }): Connection => {
     const isApi = port === apiPort(spec) && protocol === 'tcp';
-    const to = everywhere.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
+    const to = workerFlows.some((one) => one.protocol === protocol && one.port === port) ? nodes : masters;
     const from =
       isApi && balancers.length > 0
         ? [nodes, ...(declared ? endpointHosts : balancers)]
-        : who.flatMap((one): readonly End[] => sources[one]);
-    return { from, to: isApi ? [to, ...virtual] : [to], protocol, port: port === undefined ? '' : String(port), why };
+        : who.flatMap((one): readonly Peer[] => sources[one]);
+    return { from, to: isApi ? [to, ...vips] : [to], protocol, port: port === undefined ? '' : String(port), why };
   });
   const applications = { en: 'applications in the cluster (NodePort)', zh: '集群中的应用（NodePort）' };
   return [
-    ...logins(spec, rows),
-    ...logins(
+    ...listSshConnections(spec, rows),
+    ...listSshConnections(
       { ...spec, mutualTrust: false },
       endpointHostRows(spec).map((row) => resolveNode(spec, row)),
       declared?.words.plural,
     ),
-    ...received,
+    ...inbound,
     ...(declared?.peerTraffic ?? []).map((traffic) => ({ from: endpointHosts, to: endpointHosts, ...traffic })),
     ...balancers.map((one) => ({
       ...{ from: [nodes, users], to: [one], protocol: 'tcp' as const, port: String(endpoint.port) },
@@ -72,7 +75,7 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
     ...(registry?.kind === 'external'
       ? [
           {
-            ...{ from: [nodes], to: [named('image registry', '镜像仓库', registry.address)], protocol: 'tcp' as const },
+            ...{ from: [nodes], to: [peer('image registry', '镜像仓库', registry.address)], protocol: 'tcp' as const },
             ...{ port: String(registry.port), why: { en: 'images', zh: '拉取镜像' } },
           },
         ]
@@ -80,7 +83,7 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
     ...(time.source === 'servers'
       ? [
           {
-            ...{ from: [nodes], to: [named('NTP servers', 'NTP 服务器', ...time.servers)], protocol: 'udp' as const },
+            ...{ from: [nodes], to: [peer('NTP servers', 'NTP 服务器', ...time.servers)], protocol: 'udp' as const },
             ...{ port: '123', why: { en: 'time', zh: '时间同步' } },
           },
         ]
@@ -88,8 +91,8 @@ export function connectionsOf(spec: ClusterSpec): Connection[] {
   ];
 }
 
-/** By which addresses and ports the hosts are logged in to: those of SSH, which may differ from those inside the cluster. */
-function logins(
+/** The SSH connections. Their addresses and ports may differ from those inside the cluster. */
+function listSshConnections(
   { mutualTrust }: ClusterSpec,
   rows: readonly ResolvedNode[],
   who: Words = { en: 'nodes', zh: '节点' },
@@ -102,20 +105,20 @@ function logins(
   return [
     ...[...jumps.values()].map(({ address, port, via }) => ({
       ...ssh,
-      from: [via ? named('bastion', '堡垒机', via.address) : operator],
-      ...{ to: [named('bastion', '堡垒机', address)], port: String(port) },
+      from: [via ? peer('bastion', '堡垒机', via.address) : operator],
+      ...{ to: [peer('bastion', '堡垒机', address)], port: String(port) },
     })),
     ...ports.map((port) => {
-      const here = rows.filter((row) => row.port === port);
-      const direct = here.some(({ access }) => access.bastion === undefined);
-      const nodes = { who, addresses: here.map(({ address }) => address) };
-      const hops = [...new Set(here.flatMap(({ access }) => access.bastion?.address ?? []))];
+      const nodesOnPort = rows.filter((row) => row.port === port);
+      const direct = nodesOnPort.some(({ access }) => access.bastion === undefined);
+      const nodes = { who, addresses: nodesOnPort.map(({ address }) => address) };
+      const hops = [...new Set(nodesOnPort.flatMap(({ access }) => access.bastion?.address ?? []))];
       return {
         ...ssh,
         from: [
           ...(direct ? [operator] : []),
-          ...hops.map((address) => named('bastion', '堡垒机', address)),
-          ...(mutualTrust ? [named('all nodes', '全部节点', ...rows.map(({ nodeAddress }) => nodeAddress))] : []),
+          ...hops.map((address) => peer('bastion', '堡垒机', address)),
+          ...(mutualTrust ? [peer('all nodes', '全部节点', ...rows.map(({ nodeAddress }) => nodeAddress))] : []),
         ],
         to: [nodes],
         port: String(port),
@@ -124,26 +127,34 @@ function logins(
   ];
 }
 
-/** The fewest addresses in a row that are written as a range. */
-const fewest = 4;
+/** The minimum number of consecutive addresses that are written as a range. */
+const minRangeLength = 4;
 
-/** Addresses with those in a row as one range, `10.0.0.21-60`: a cell with hundreds of them cannot be read. */
-function ranges(addresses: readonly string[]): string[] {
-  const [last, net] = [
+/**
+ * Collapses consecutive addresses into ranges such as `10.0.0.21-60`, because a cell with hundreds of addresses is unreadable.
+ */
+function collapseRanges(addresses: readonly string[]): string[] {
+  const [lastOctet, networkPrefix] = [
     (one: string) => Number(one.slice(one.lastIndexOf('.') + 1)),
     (one: string) => one.slice(0, one.lastIndexOf('.')),
   ];
   const rows: string[][] = [];
   for (const one of addresses) {
     const row = rows.at(-1);
-    const before = row?.at(-1);
-    if (row && before !== undefined && net(one) === net(before) && last(one) === last(before) + 1) row.push(one);
+    const previous = row?.at(-1);
+    if (
+      row &&
+      previous !== undefined &&
+      networkPrefix(one) === networkPrefix(previous) &&
+      lastOctet(one) === lastOctet(previous) + 1
+    )
+      row.push(one);
     else rows.push([one]);
   }
-  return rows.flatMap((row) => (row.length < fewest ? row : [`${row[0] ?? ''}-${last(row.at(-1) ?? '')}`]));
+  return rows.flatMap((row) => (row.length < minRangeLength ? row : [`${row[0] ?? ''}-${lastOctet(row.at(-1) ?? '')}`]));
 }
 
-const words = {
+const messages = {
   en: {
     title: 'Connections',
     head: ['Source', 'Source addresses', 'Destination', 'Destination addresses', 'Protocol', 'Port', 'Purpose'],
@@ -158,12 +169,12 @@ const words = {
   },
 } as const;
 
-/** The connections as a table: a request to whoever looks after the firewalls of a site. */
+/** The connections as a table, to be sent to the site's firewall administrators. */
 export function connectionSheet(spec: ClusterSpec, language: Language): Sheet {
-  const { title, head, protocols, and } = words[language];
-  const cells = (ends: readonly End[]) => [
+  const { title, head, protocols, and } = messages[language];
+  const cells = (ends: readonly Peer[]) => [
     ends.map(({ who }) => who[language]).join(and),
-    ranges(ends.flatMap(({ addresses }) => addresses)).join(', '),
+    collapseRanges(ends.flatMap(({ addresses }) => addresses)).join(', '),
   ];
   return {
     title,

@@ -3,11 +3,11 @@ import type { SavedConnectivityCheck } from '../preflight/connectivity/check.ts'
 import { connectivitySection } from './connectivity.ts';
 
 const at = '2026-03-01T08:00:00Z';
-const linesOf = (connectivityCheck: SavedConnectivityCheck) =>
+const renderLines = (connectivityCheck: SavedConnectivityCheck) =>
   connectivitySection([connectivityCheck], { at: 0, offset: 0 }, 'en').join('\n').split('\n');
 
-test('the matrix tells the two ways apart, and shows nothing as good that was not tried', () => {
-  const lines = linesOf({
+test('the matrix distinguishes both directions, and shows untested connections as unknown', () => {
+  const lines = renderLines({
     at,
     nodes: [
       { name: 'm1', state: 'existing', clockMs: 0 },
@@ -30,8 +30,8 @@ test('the matrix tells the two ways apart, and shows nothing as good that was no
   ]);
 });
 
-test('of many nodes, those that are not reached are among the columns', () => {
+test('the matrix of a large cluster includes the unreachable nodes among its columns', () => {
   const nodes = Array.from({ length: 40 }, (_, i) => ({ name: `w${i + 1}`, state: 'new' as const, clockMs: 0 }));
-  const lines = linesOf({ at, nodes, gaps: [{ from: 'w1', to: ['w33'], flow: 'VRRP', outcome: 'failed' }] });
+  const lines = renderLines({ at, nodes, gaps: [{ from: 'w1', to: ['w33'], flow: 'VRRP', outcome: 'failed' }] });
   expect(lines.join('\n')).toMatch(/\| w9 \| w33 \| Clock[^]*10 of 40 nodes/);
 });

@@ -8,22 +8,22 @@ import { type Made, minute } from './local-time.ts';
 /** The report's section on connections between nodes, as paragraphs: a matrix for each time that nodes were added. */
 export function connectivitySection(
   connectivityChecks: readonly SavedConnectivityCheck[],
-  made: Made,
+  generatedAt: Made,
   language: Language,
 ): string[] {
   if (connectivityChecks.length === 0) return [];
-  const words = connectivityWords[language];
+  const msg = connectivityWords[language];
   const parts = connectivityChecks.flatMap((connectivityCheck) => {
     const { columns, rows, legend, details } = matrixOf(connectivityCheck, language);
     return [
-      `### ${minute(connectivityCheck.at, made)}`,
+      `### ${minute(connectivityCheck.at, generatedAt)}`,
       markdownTable(
-        [words.corner, ...columns, words.clock],
+        [msg.corner, ...columns, msg.clock],
         rows.map(({ from, cells, clock }) => [from, ...cells.map((result) => signs[result]), clock]),
       ),
       legend,
-      ...(details.length === 0 ? [] : [markdownTable(words.heads, details)]),
+      ...(details.length === 0 ? [] : [markdownTable(msg.heads, details)]),
     ];
   });
-  return [`## ${words.title}`, words.lead, ...parts];
+  return [`## ${msg.title}`, msg.lead, ...parts];
 }

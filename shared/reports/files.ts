@@ -5,7 +5,7 @@ import type { ReportFile } from './run-report.ts';
 
 const languages = ['en', 'zh'] as const;
 
-/** The report in both languages by file name: as a page to read and print, as Markdown, and its drawing alone; and the reports of runs. */
+/** The report's files in both languages (HTML, Markdown and the topology SVG), plus the reports of individual runs. */
 export function reportFiles(report: Report): ReportFile[] {
   return [
     ...languages.flatMap((language): ReportFile[] => [

@@ -11,10 +11,10 @@ import { latestRunReports } from './run-reports.ts';
 
 const isSection = (block: Block): block is Block & { kind: 'heading' } => block.kind === 'heading' && block.level === 2;
 
-/** The report as a page of its own, with a drawing of the cluster: to be read in any browser, and printed. */
+/** Renders the report as a standalone, printable HTML page with a drawing of the cluster. */
 export function reportPage(report: Report, language: Language): string {
   const blocks = blocksOf(reportText(report, language));
-  // what is before the first section is the cover
+  // everything before the first section is the cover page
   const first = blocks.findIndex(isSection);
   const timelines = new Map(
     latestRunReports(report.runs).map(({ report: { words, content }, run }) => [
@@ -22,14 +22,14 @@ export function reportPage(report: Report, language: Language): string {
       content(run, report.made, language).rows.map(({ timeline }) => svgText(timeline)),
     ]),
   );
-  const starts = blocks.flatMap((block, at) => (isSection(block) ? [{ at, title: lineHtml(block.line) }] : []));
+  const sections = blocks.flatMap((block, index) => (isSection(block) ? [{ at: index, title: lineHtml(block.line) }] : []));
   return htmlPage(reportWords[language].title(report.cluster.name), language, [
     '<header>',
     ...blocks.slice(0, first).map(blockHtml),
     reportDrawing(report, language),
     '</header>',
-    ...starts.flatMap(({ at, title }, i) => [
-      ...blocks.slice(at, starts[i + 1]?.at).map(blockHtml),
+    ...sections.flatMap(({ at: index, title }, i) => [
+      ...blocks.slice(index, sections[i + 1]?.at).map(blockHtml),
       ...(timelines.get(title) ?? []),
     ]),
   ]);

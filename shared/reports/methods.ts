@@ -1,12 +1,12 @@
 import { declaredHosts } from '../components/chosen.ts';
 import type { Method } from '../components/endpoint/extra-hosts.ts';
 
-const ofEndpoints = (methods: 'checkMethods' | 'testMethods'): Record<string, Method> =>
+const collectEndpointMethods = (methods: 'checkMethods' | 'testMethods'): Record<string, Method> =>
   Object.fromEntries(declaredHosts.flatMap(({ words }) => Object.entries(words[methods])));
 
-/** How each check is made, by its id. */
+/** The method and the expected result of each preflight check, by its id. */
 export const checkMethods: Readonly<Record<string, Method>> = {
-  ...ofEndpoints('checkMethods'),
+  ...collectEndpointMethods('checkMethods'),
   bundle: {
     en: ['Compare the bundle with the settings', 'Right version, nothing missing'],
     zh: ['将离线包与配置比对', '版本一致，内容齐全'],
@@ -159,9 +159,9 @@ export const checkMethods: Readonly<Record<string, Method>> = {
   },
 };
 
-/** How each test of a deployment is made, by the title of its step. */
+/** The method and the expected result of each health check of a deployment, by its step title. */
 export const testMethods: Readonly<Record<string, Method>> = {
-  ...ofEndpoints('testMethods'),
+  ...collectEndpointMethods('testMethods'),
   'nodes-ready': {
     en: ['List the nodes through the API server', 'Every node is there and Ready'],
     zh: ['通过 API server 列出节点', '所有节点均存在且为 Ready'],

@@ -49,7 +49,7 @@ export function blockHtml(block: Block): string {
   }
 }
 
-/** A date, an address or a word, which a narrow column must not break. */
+/** Whether a cell is a date, an address or a single word, which must not wrap in a narrow column. */
 const isShort = (cell: readonly Span[]): boolean =>
   /^(?:[!-~]{1,15}|[ -~]{1,10}|.{1,6})$/.test(cell.map(({ text }) => text).join(''));
 

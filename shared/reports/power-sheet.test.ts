@@ -2,12 +2,12 @@ import { describe, expect, test } from 'vitest';
 import { specOf } from '../../test/fixtures/site.ts';
 import { powerSheet, sheetMarkdown } from './power-sheet.ts';
 
-describe('the page for the rack', () => {
-  test.each(['en', 'zh'] as const)('has the text of the golden file (%s)', async (language) => {
+describe('the shutdown and start instructions', () => {
+  test.each(['en', 'zh'] as const)('match the golden file (%s)', async (language) => {
     await expect(sheetMarkdown(powerSheet(specOf(), false, language))).toMatchFileSnapshot(`golden/shutdown.${language}.md`);
   });
 
-  test('names every host with its address, workers first', () => {
+  test('list every host with its address, workers first', () => {
     const spec = specOf();
     const text = sheetMarkdown(powerSheet(spec, true, 'en'));
     for (const { name, address } of spec.nodes) expect(text).toContain(`| ${name} | ${address} |`);
@@ -15,7 +15,7 @@ describe('the page for the rack', () => {
     expect(text).toContain('Practice mode');
   });
 
-  test('starts etcd by itself only where it is a service', () => {
+  test('start etcd separately only if it runs as a systemd service', () => {
     const external = specOf();
     const stacked = { ...external, etcd: { ...external.etcd, topology: 'stacked' as const } };
     const [first, second] = [external, stacked].map((spec) => sheetMarkdown(powerSheet(spec, false, 'en')));

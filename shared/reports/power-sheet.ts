@@ -5,7 +5,7 @@ import { practiceWords } from '../bundle/practice/words.ts';
 import { etcdctl } from '../plan/resources/health-check.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 
-/** A part of a page, as both Markdown and Word have it. */
+/** A block of the page, which both Markdown and Word can render. */
 export type SheetPart =
   | { readonly heading: string }
   | { readonly text: string }
@@ -17,37 +17,37 @@ export interface Sheet {
   readonly parts: readonly SheetPart[];
 }
 
-/** The page for the rack: how the site is shut down and started, with Barque and without it. */
+/** Builds a printable page for the server rack: how to shut down and start the cluster, with and without Barque. */
 export function powerSheet(spec: ClusterSpec, practice: boolean, language: Language): Sheet {
-  const w = words[language];
+  const msg = messages[language];
   const isMaster = ({ roles }: ClusterSpec['nodes'][number]) => roles.includes('master');
-  const ordered = [...spec.nodes.filter((row) => !isMaster(row)), ...spec.nodes.filter(isMaster)];
+  const shutdownOrder = [...spec.nodes.filter((row) => !isMaster(row)), ...spec.nodes.filter(isMaster)];
   return {
-    title: w.title(spec.name),
+    title: msg.title(spec.name),
     parts: [
       ...(practice ? [{ text: practiceWords[language].note }] : []),
-      { text: w.lead },
+      { text: msg.lead },
       { commands: ['barque shutdown -w WORKSPACE --power-off', 'barque start -w WORKSPACE'] },
-      { heading: w.hosts },
-      { text: w.order },
+      { heading: msg.hosts },
+      { text: msg.order },
       {
-        head: ['', w.name, w.address, w.role],
-        rows: ordered.map((row, at) => [`${at + 1}`, row.name, row.address, isMaster(row) ? 'master' : 'worker']),
+        head: ['', msg.name, msg.address, msg.role],
+        rows: shutdownOrder.map((row, index) => [`${index + 1}`, row.name, row.address, isMaster(row) ? 'master' : 'worker']),
       },
-      { heading: w.shutDown },
-      { text: w.save },
+      { heading: msg.shutDown },
+      { text: msg.save },
       { commands: [`${layout.bin}/${etcdctl(etcdClientPkiOf(spec))} snapshot save /root/before-shutdown.db`] },
-      { text: w.stop },
+      { text: msg.stop },
       { commands: ['systemctl stop kubelet', `${ctr} tasks ls -q | xargs -r -n 1 ${ctr} tasks kill`, `${ctr} tasks ls -q`] },
-      { text: w.off },
+      { text: msg.off },
       { commands: ['systemctl poweroff'] },
-      { heading: w.start },
-      { text: w.on },
+      { heading: msg.start },
+      { text: msg.on },
       { commands: [`${layout.bin}/kubectl --kubeconfig ${layout.adminConf} get nodes`] },
-      { text: w.stopped },
+      { text: msg.stopped },
       {
         commands: [
-          ...(spec.etcd.topology === 'external' ? [`systemctl start --no-block barque-etcd  # ${w.mastersOnly}`] : []),
+          ...(spec.etcd.topology === 'external' ? [`systemctl start --no-block barque-etcd  # ${msg.mastersOnly}`] : []),
           'systemctl start --no-block kubelet',
         ],
       },
@@ -57,7 +57,7 @@ export function powerSheet(spec: ClusterSpec, practice: boolean, language: Langu
 
 const ctr = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io`;
 
-const words = {
+const messages = {
   en: {
     title: (cluster: string) => `Shut down and start: ${cluster}`,
     lead: "With Barque, on the machine that has the cluster's workspace. The second command is for afterwards, once the hosts are on:",
@@ -94,10 +94,10 @@ const words = {
   },
 } as const;
 
-/** The page as Markdown. Names and addresses of a spec have no characters that mean something there. */
-export const sheetMarkdown = ({ title, parts }: Sheet): string => `${[`# ${title}`, ...parts.map(markdownOf)].join('\n\n')}\n`;
+/** Renders the page as Markdown. A spec's names and addresses contain nothing that needs escaping. */
+export const sheetMarkdown = ({ title, parts }: Sheet): string => `${[`# ${title}`, ...parts.map(renderPart)].join('\n\n')}\n`;
 
-function markdownOf(part: SheetPart): string {
+function renderPart(part: SheetPart): string {
   if ('heading' in part) return `## ${part.heading}`;
   if ('text' in part) return part.text;
   if ('commands' in part) return ['```sh', ...part.commands, '```'].join('\n');

@@ -16,7 +16,7 @@ export interface ReadmeContent {
 
 /** The README of an export, in Markdown: its files, their purpose, and the risk of private keys. */
 export function readmeText(content: ReadmeContent, language: Language): string {
-  const { title, intro, list, keys, check } = words[language];
+  const { title, intro, list, keys, check } = messages[language];
   return `${[
     `# ${title(markdownCell(content.cluster))}`,
     ...(content.practice === true ? [`**${practiceWords[language].note}**`] : []),
@@ -29,7 +29,7 @@ export function readmeText(content: ReadmeContent, language: Language): string {
   ].join('\n\n')}\n`;
 }
 
-const words = {
+const messages = {
   en: {
     title: (cluster: string) => `Export of the cluster ${cluster}`,
     intro: (endpoint: string) => `Written by Barque. The Kubernetes API of this cluster answers at ${endpoint}.`,

@@ -24,10 +24,10 @@ export interface ReportedNode {
   readonly hardware?: Pick<HostFacts, 'os' | 'cpus' | 'memoryBytes'> | undefined;
 }
 
-/** An acceptance with what was found. */
+/** An accepted finding, with the problem that was found. */
 export type Accepted = Acceptance & { readonly problem?: Problem | undefined };
 
-/** The checks before a run, by their ids, and the SHA-256 of the file that has their facts. */
+/** The ids and findings of a run's preflight checks, and the SHA-256 of the file with their facts. */
 export interface Checked {
   readonly run: string;
   readonly checks: readonly string[];
@@ -35,14 +35,14 @@ export interface Checked {
   readonly digest: string;
 }
 
-/** A test, the run that made it, and the SHA-256 of that run's journal. */
+/** A health check, the run that performed it, and the SHA-256 of that run's journal. */
 export interface Tested {
   readonly run: string;
   readonly step: StepState;
   readonly digest: string;
 }
 
-/** Where an export has the evidence of a run. */
+/** The paths of a run's evidence inside an export. */
 export const evidenceFiles = (run: string) => ({ journal: `journals/${run}.jsonl`, checks: `journals/${run}.checks.json` });
 
 interface Hosts {
@@ -60,91 +60,111 @@ export const hostRows = ({ nodes, endpointHosts = [] }: Hosts) =>
     memory: hardware === undefined ? '' : sizeText(hardware.memoryBytes),
   }));
 
-/** How many days before the end something should be done; never before half of a certificate's time is over. */
-const notice = { cluster: 30, user: 7, authority: 180 } as const;
+/** How many days before expiry a certificate is due for renewal; never before half of its lifetime. */
+const renewalLeadDays = { cluster: 30, user: 7, authority: 180 } as const;
 
-/** For each kind of certificate: when the first one expires, who sees to it, and what happens otherwise. */
-export function renewalRows(certificates: readonly CertificateSummary[], owner: string, made: Made, language: Language) {
-  const w = recordWords[language];
+/** One row for each kind of certificate: the earliest expiry, the owner, and the consequence of missing it. */
+export function renewalRows(certificates: readonly CertificateSummary[], owner: string, generatedAt: Made, language: Language) {
+  const msg = recordWords[language];
   const kindOf = ({ name, authority }: CertificateSummary) =>
     authority ? 'authority' : isUserCertificate(name) ? 'user' : 'cluster';
   return (['cluster', 'user', 'authority'] as const).flatMap((kind) => {
     const [first] = certificates.filter((one) => kindOf(one) === kind).sort((a, b) => a.notAfter.localeCompare(b.notAfter));
     if (first === undefined) return [];
     const end = Date.parse(first.notAfter);
-    const due = Math.max(end - notice[kind] * 86_400_000, (Date.parse(first.notBefore) + end) / 2);
-    return [{ ...w.expiring[kind], renewBy: day(due, made), until: day(end, made), owner: owner === '' ? w.noOwner : owner }];
+    const due = Math.max(end - renewalLeadDays[kind] * 86_400_000, (Date.parse(first.notBefore) + end) / 2);
+    return [
+      {
+        ...msg.expiring[kind],
+        renewBy: day(due, generatedAt),
+        until: day(end, generatedAt),
+        owner: owner === '' ? msg.noOwner : owner,
+      },
+    ];
   });
 }
 
-function problemText(problem: Problem, language: Language): string {
+function formatProblem(problem: Problem, language: Language): string {
   const { what, found } = explainInWindow(problem, language);
   return (language === 'zh' ? `${what}（${found}）` : `${what} (${found})`).replaceAll('`', '');
 }
 
 export const pointRows = (accepted: readonly Accepted[], language: Language) =>
   accepted.map(({ code, problem, host = '', by, reason, customer = '', ticket = '', deadline = '' }) => {
-    const finding = problem === undefined ? code : problemText(problem, language);
+    const finding = problem === undefined ? code : formatProblem(problem, language);
     return { finding, host, by, customer, ticket, reason, deadline };
   });
 
-/** The most problems in one cell. */
-const most = 3;
+/** The maximum number of problems in one cell. */
+const maxProblems = 3;
 
-function foundText(problems: readonly Problem[], language: Language): string {
-  const told = problems.slice(0, most).map((one) => [one.host ?? [], problemText(one, language)].flat().join(': '));
-  return [...told, ...(problems.length > most ? [recordWords[language].more(problems.length - most)] : [])].join('; ');
+function formatProblems(problems: readonly Problem[], language: Language): string {
+  const lines = problems.slice(0, maxProblems).map((one) => [one.host ?? [], formatProblem(one, language)].flat().join(': '));
+  return [...lines, ...(problems.length > maxProblems ? [recordWords[language].more(problems.length - maxProblems)] : [])].join(
+    '; ',
+  );
 }
 
-/** A row for each check; those that were not made come last. A run does not begin with a blocker, so each one here was accepted. */
-export function checkRows({ checks: made, findings }: Checked, language: Language) {
-  const w = recordWords[language];
+/**
+ * One row for each preflight check; those that did not run come last. A blocker stops a run, so any blocker here was accepted.
+ */
+export function checkRows({ checks: performed, findings }: Checked, language: Language) {
+  const msg = recordWords[language];
   return [
     ...new Set([
-      ...made,
+      ...performed,
       ...findings.map(({ check }) => check),
       ...checks.flatMap(({ id, appliesTo }) => (appliesTo ? [id] : [])),
     ]),
   ].map((id) => {
     const [steps, expected] = checkMethods[id]?.[language] ?? ['', ''];
-    const about = { purpose: checks.find((check) => check.id === id)?.name[language] ?? w.otherCheck, steps, expected };
-    const own = findings.filter(({ check }) => check === id);
-    if (own.length === 0 && !made.includes(id)) return { ...about, found: w.notRun, result: w.notApplicable };
-    if (own.length === 0) return { ...about, found: w.noFinding, result: reportWords[language].proven };
-    const problems = own.map(({ problem }) => problem);
-    const result = own.some(({ severity }) => severity === 'blocker') ? w.accepted : w.warning;
-    return { ...about, found: foundText(problems, language), result };
+    const description = { purpose: checks.find((check) => check.id === id)?.name[language] ?? msg.otherCheck, steps, expected };
+    const checkFindings = findings.filter(({ check }) => check === id);
+    if (checkFindings.length === 0 && !performed.includes(id))
+      return { ...description, found: msg.notRun, result: msg.notApplicable };
+    if (checkFindings.length === 0) return { ...description, found: msg.noFinding, result: reportWords[language].passed };
+    const problems = checkFindings.map(({ problem }) => problem);
+    const result = checkFindings.some(({ severity }) => severity === 'blocker') ? msg.accepted : msg.warning;
+    return { ...description, found: formatProblems(problems, language), result };
   });
 }
 
-/** Where the evidence of the checks is, as a sentence. */
+/** A sentence that points to the evidence of the preflight checks. */
 export function checksLead(checked: Checked | undefined, language: Language): string {
-  const w = recordWords[language];
-  return checked === undefined ? w.notRecorded : w.checksLead(w.inExport(evidenceFiles(checked.run).checks, checked.digest));
+  const msg = recordWords[language];
+  return checked === undefined
+    ? msg.notRecorded
+    : msg.checksLead(msg.inExport(evidenceFiles(checked.run).checks, checked.digest));
 }
 
-/** The tests of a run. That of the pod network is not repeated if nothing has changed, and is then taken from the run that made it. */
+/**
+ * The health checks of a run. The pod network check is not repeated if nothing has changed, and is then taken from the run that
+ * last performed it.
+ */
 export function testsOf(run: RunState | undefined, runs: readonly RunState[]): Omit<Tested, 'digest'>[] {
-  const testsIn = ({ run, steps }: RunState) =>
+  const listTests = ({ run, steps }: RunState) =>
     [...steps].filter(({ phase }) => phase === 'verify').map((step) => ({ run, step }));
   if (run === undefined) return [];
-  const made = runs
+  const lastPerformed = runs
     .slice(0, runs.indexOf(run) + 1)
-    .flatMap(testsIn)
+    .flatMap(listTests)
     .findLast(({ step }) => step.title === podNetwork.title && (step.status === 'changed' || step.lastOutput !== undefined));
-  return testsIn(run).map((test) =>
-    test.step.title === podNetwork.title && test.step.status === 'satisfied' ? (made ?? test) : test,
+  return listTests(run).map((test) =>
+    test.step.title === podNetwork.title && test.step.status === 'satisfied' ? (lastPerformed ?? test) : test,
   );
 }
 
-/** Unless the cluster was just seen to be healthy, a passed test is told as a thing of the past. */
-export const testRows = (tested: readonly Tested[], health: PresentHealth, made: Made, language: Language) =>
+/**
+ * One row for each health check. Unless the cluster was just confirmed healthy, a pass is reported with its date, as a past
+ * result.
+ */
+export const testRows = (tested: readonly Tested[], health: PresentHealth, generatedAt: Made, language: Language) =>
   tested.map(({ run, step, digest }) => {
-    const w = recordWords[language];
+    const msg = recordWords[language];
     const [steps, expected] = testMethods[step.title]?.[language] ?? ['', ''];
     const passed = step.status === 'changed' || step.status === 'satisfied';
-    const when = step.finishedAt === undefined ? '' : minute(step.finishedAt, made);
-    const found = passed ? (step.lastOutput ?? w.asExpected) : foundText(step.problems, language);
+    const when = step.finishedAt === undefined ? '' : minute(step.finishedAt, generatedAt);
+    const found = passed ? (step.lastOutput ?? msg.asExpected) : formatProblems(step.problems, language);
     const isPast = passed && !isSeenHealthy(health);
     return {
       purpose: wordsOf(step.title, language),
@@ -152,16 +172,16 @@ export const testRows = (tested: readonly Tested[], health: PresentHealth, made:
       when,
       steps,
       expected,
-      found: isPast ? w.health.foundThen(when, found) : found,
-      result: isPast ? w.health.passedThen(when) : resultOf(step, language),
-      evidence: w.inExport(evidenceFiles(run).journal, digest),
+      found: isPast ? msg.health.foundThen(when, found) : found,
+      result: isPast ? msg.health.passedThen(when) : resultOf(step, language),
+      evidence: msg.inExport(evidenceFiles(run).journal, digest),
     };
   });
 
-/** The result of a step in words. A test either passed, or was skipped and not made. */
+/** The label for a step's result. A health check is reported as passed, or as not tested if it was skipped. */
 export const resultOf = ({ status, phase }: Pick<StepState, 'status' | 'phase'>, language: Language): string => {
-  const w = reportWords[language];
-  if (phase === 'verify' && status === 'skipped') return w.notProven;
-  if (phase === 'verify' && (status === 'changed' || status === 'satisfied')) return w.proven;
-  return w.status[status];
+  const msg = reportWords[language];
+  if (phase === 'verify' && status === 'skipped') return msg.notTested;
+  if (phase === 'verify' && (status === 'changed' || status === 'satisfied')) return msg.passed;
+  return msg.status[status];
 };

@@ -5,7 +5,7 @@ import { initialRunState } from '../operations/run/state.ts';
 import type { Report } from './report.ts';
 
 const run = '20260102-080000-000-9f86d081';
-const small = problem('check.cpus', { found: 1, expected: 2 }, { host: 'm1' });
+const tooFewCpus = problem('check.cpus', { found: 1, expected: 2 }, { host: 'm1' });
 
 export const events: RunEvent[] = [
   {
@@ -83,8 +83,8 @@ export const report: Report = {
   accepted: [
     {
       check: 'system',
-      code: small.code,
-      problem: small,
+      code: tooFewCpus.code,
+      problem: tooFewCpus,
       customer: 'Li Lei',
       ticket: 'CHG-17',
       deadline: '2026-02-01',
@@ -96,7 +96,7 @@ export const report: Report = {
   checked: {
     run,
     checks: ['clock', 'system'],
-    findings: [{ check: 'system', severity: 'blocker', acceptable: true, problem: small }],
+    findings: [{ check: 'system', severity: 'blocker', acceptable: true, problem: tooFewCpus }],
     digest: 'c'.repeat(64),
   },
   tested: [

@@ -12,7 +12,7 @@ import { checkMethods, testMethods } from './methods.ts';
 import { events, report } from './report.fixture.ts';
 
 describe('the report', () => {
-  test.each(['en', 'zh'] as const)('has the text of the golden file (%s)', async (language) => {
+  test.each(['en', 'zh'] as const)('matches the golden file (%s)', async (language) => {
     await expect(reportText(report, language)).toMatchFileSnapshot(`golden/report.${language}.md`);
   });
 
@@ -38,12 +38,12 @@ describe('the report', () => {
       ],
     };
     const run = [started, ...passed.flat()].reduce(reduce, initialRunState);
-    const told = (language: 'en' | 'zh', result: string) =>
+    const countRows = (language: 'en' | 'zh', result: string) =>
       reportText({ ...report, runs: [run], tested: [], checked: undefined }, language)
         .split('\n')
         .filter((line) => line.includes(`| ${result} |`)).length;
-    expect(told('en', 'passed')).toBe(2);
-    expect(told('zh', '已通过')).toBe(2);
+    expect(countRows('en', 'passed')).toBe(2);
+    expect(countRows('zh', '已通过')).toBe(2);
   });
 
   test('begins with a notice if the cluster is simulated', () => {
@@ -66,7 +66,7 @@ describe('the report', () => {
     expect(line).not.toMatch(/(?<!\\)</);
   });
 
-  test('names the skipped steps, who decided it, the consequences, and tests that were not made', () => {
+  test('lists skipped steps with who skipped them and the consequences, and marks skipped tests', () => {
     const [started, ...rest] = events;
     const steps = ['helm', 'pod-network'].map((title) => ({
       ...{ id: `${title}/m1`, title, host: 'm1', skippable: true as const },
@@ -87,7 +87,7 @@ describe('the report', () => {
     expect(reportText(report, 'en')).not.toContain('Skipped');
   });
 
-  test('lists what differs from the benchmark once for all nodes, with the reason, and counts the rest', () => {
+  test('lists each deviation from the benchmark once for all nodes, with its reason, and counts the rest', () => {
     const item = { id: '1.2.16', subject: 'audit-log-path', state: 'differs', found: 'none', wanted: 'a|b' } as const;
     const items = [
       { ...item, host: 'm1' },
@@ -106,13 +106,13 @@ describe('the report', () => {
     expect(reportText(report, 'en')).not.toContain('## Hardening');
   });
 
-  test('has the day and the time of where it is made, also west of Greenwich', () => {
+  test('uses the local date and time, also with a negative UTC offset', () => {
     const text = reportText({ ...report, made: { at: Date.parse('2026-01-04T01:00:00Z'), offset: -210 } }, 'en');
     expect(text).toContain('Made on 2026-01-03. Dates and times are in UTC-03:30.');
     expect(text).toContain('Started 2026-01-02 04:30,');
   });
 
-  test('can say of every check and every test how it is made (methods.ts)', () => {
+  test('has a method description for every check and test (methods.ts)', () => {
     expect(checks.map(({ id }) => id).filter((id) => !(id in checkMethods))).toEqual([]);
     expect(Object.keys(testMethods)).toEqual(expect.arrayContaining(Object.values(healthChecks).map(({ title }) => title)));
   });
@@ -147,13 +147,13 @@ describe('the README of an export', () => {
 
   test('explains the risk of private keys, or says that there are none', () => {
     expect(readmeText(content, 'en')).toContain('be its administrator');
-    const without = readmeText({ ...content, keys: false, pkcs12: false }, 'en');
-    expect(without).toContain('no private key');
-    expect(without).not.toContain('admin.conf');
+    const withoutKeys = readmeText({ ...content, keys: false, pkcs12: false }, 'en');
+    expect(withoutKeys).toContain('no private key');
+    expect(withoutKeys).not.toContain('admin.conf');
   });
 });
 
-test('the report is also a page of its own, with a drawing, in which no text is markup', () => {
+test('the HTML report is a standalone page with a drawing, and escapes all text', () => {
   const page = reportPage({ ...report, cluster: { ...report.cluster, name: '<script>' } }, 'en');
   expect(page).toContain('<svg xmlns="http://www.w3.org/2000/svg"');
   expect(page).toContain('<td>opened by hand | see &#60;ticket&#62; 17</td>');

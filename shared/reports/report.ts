@@ -34,7 +34,7 @@ import { availabilityLines } from '../operations/run/availability.ts';
 import { type RunName, runTitles } from '../operations/requests.ts';
 import { latestRunReports } from './run-reports.ts';
 
-/** The record that keys and passwords on this machine were erased after the hand-over. */
+/** The record that keys and passwords on this machine were erased after the handover. */
 export interface Erasure {
   /** ISO 8601. */
   readonly at: string;
@@ -52,7 +52,7 @@ export interface Report {
   readonly practice?: boolean;
   readonly networks: { readonly pods: string; readonly services: string; readonly dnsDomain: string; readonly plugin: Words };
   readonly project?: Project;
-  /** With their addresses inside the cluster. */
+  /** The nodes, with their addresses inside the cluster. */
   readonly nodes: readonly ReportedNode[];
   /** The endpoint's own hosts, which the documents list after the nodes. */
   readonly endpointHosts?: readonly ReportedNode[];
@@ -61,90 +61,92 @@ export interface Report {
   readonly certificates: readonly CertificateSummary[];
   /** Oldest first. */
   readonly runs: readonly RunState[];
-  /** What each run was, by its id. */
+  /** The operation of each run, by run id. */
   readonly operations?: ReadonlyMap<string, RunName>;
   /** The ids of runs with damaged journals. */
   readonly unreadable?: readonly string[];
-  /** What the nodes reached of each other before they were added. */
+  /** The results of the connectivity checks that ran before nodes were added. */
   readonly xrays?: readonly SavedConnectivityCheck[];
   readonly accepted: readonly Accepted[];
   readonly checked?: Checked | undefined;
   readonly tested?: readonly Tested[];
-  /** Who is to renew the certificates. */
+  /** The person responsible for renewing the certificates. */
   readonly owner?: string;
   readonly erasure?: Erasure | undefined;
   /** The latest comparison with the benchmark. */
   readonly scan?: Scan | undefined;
 }
 
-/** The report on a cluster as Markdown, for whoever takes over the cluster. The same content always gives the same text. */
+/** Renders the cluster's handover report as Markdown. The output is deterministic. */
 export function reportText(report: Report, language: Language, reader: Reader = 'cli'): string {
-  const w = reportWords[language];
-  const r = recordWords[language];
-  const { made, health, owner = '' } = report;
+  const msg = reportWords[language];
+  const recordMsg = recordWords[language];
+  const { made: generatedAt, health, owner = '' } = report;
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted, erasure, scan } = report;
   const findings = findingRows(health, language, reader);
   const openPoints = [
-    ...(findings.length === 0 ? [] : [tableOf(r.findingColumns, findings)]),
-    ...(accepted.length === 0 ? [] : [tableOf(r.pointColumns, pointRows(accepted, language))]),
+    ...(findings.length === 0 ? [] : [tableFromRows(recordMsg.findingColumns, findings)]),
+    ...(accepted.length === 0 ? [] : [tableFromRows(recordMsg.pointColumns, pointRows(accepted, language))]),
   ];
   const sections = [
-    `# ${w.title(markdownCell(cluster.name))}`,
+    `# ${msg.title(markdownCell(cluster.name))}`,
     ...(practice === true ? [`**${practiceWords[language].note}**`] : []),
-    r.made(day(made.at, made), zoneOf(made)),
-    `**${healthResult(health, made, language)}**`,
+    recordMsg.made(day(generatedAt.at, generatedAt), zoneOf(generatedAt)),
+    `**${healthResult(health, generatedAt, language)}**`,
     ...statementLines(report, language).map(markdownCell),
     section(
-      w.cluster,
+      msg.cluster,
       table(
-        [w.item, w.value],
+        [msg.item, msg.value],
         [
-          ...(['customer', 'project'] as const).flatMap((key) => (report.project?.[key] ? [[r[key], report.project[key]]] : [])),
-          [w.kubernetes, cluster.kubernetes],
-          [w.endpoint, cluster.endpoint],
-          ['etcd', w.topology(cluster.etcd)],
-          [r.cni, networks.plugin[language]],
-          [w.pods, networks.pods],
-          [w.services, networks.services],
-          [w.domain, networks.dnsDomain],
+          ...(['customer', 'project'] as const).flatMap((key) =>
+            report.project?.[key] ? [[recordMsg[key], report.project[key]]] : [],
+          ),
+          [msg.kubernetes, cluster.kubernetes],
+          [msg.endpoint, cluster.endpoint],
+          ['etcd', msg.topology(cluster.etcd)],
+          [recordMsg.cni, networks.plugin[language]],
+          [msg.pods, networks.pods],
+          [msg.services, networks.services],
+          [msg.domain, networks.dnsDomain],
         ],
       ),
     ),
-    section(w.nodes, tableOf(r.nodeColumns, hostRows(report))),
-    section(r.openPoints, ...(openPoints.length === 0 ? [w.noneAccepted] : openPoints)),
-    section(r.renewals, tableOf(r.renewalColumns, renewalRows(certificates, owner, made, language))),
+    section(msg.nodes, tableFromRows(recordMsg.nodeColumns, hostRows(report))),
+    section(recordMsg.openPoints, ...(openPoints.length === 0 ? [msg.noneAccepted] : openPoints)),
+    section(recordMsg.renewals, tableFromRows(recordMsg.renewalColumns, renewalRows(certificates, owner, generatedAt, language))),
     ...recordSections(report, language),
     ...latestRunReports(runs).map(({ report: { words, content }, run }) =>
-      section(words[language].title, ...content(run, made, language).paragraphs),
+      section(words[language].title, ...content(run, generatedAt, language).paragraphs),
     ),
     section(
-      w.versions,
+      msg.versions,
       table(
-        [w.part, w.version],
+        [msg.part, msg.version],
         versions.map((part) => [part.name, part.version]),
       ),
     ),
-    section(w.certificates, w.authoritiesNote[reader], certificateTable(report, language)),
+    section(msg.certificates, msg.authoritiesNote[reader], certificateTable(report, language)),
     ...connectivitySection(report.xrays ?? [], report.made, language),
     ...skippedSection(report, language, reader),
     section(
-      w.runs,
+      msg.runs,
       ...runs.flatMap((run) => runSection(run, report, language)),
-      ...unreadable.flatMap((run) => [`### ${run}`, w.unreadable]),
+      ...unreadable.flatMap((run) => [`### ${run}`, msg.unreadable]),
     ),
     ...(scan === undefined
       ? []
       : [
           section(
-            w.scan,
-            w.scanned(
-              minute(scan.at, made),
+            msg.scan,
+            msg.scanned(
+              minute(scan.at, generatedAt),
               benchmark,
               scan.items.filter(({ state }) => state === 'recommended').length,
               scan.items.length,
             ),
             table(
-              [w.item, w.setting, w.value, w.recommended, w.node, w.reason],
+              [msg.item, msg.setting, msg.value, msg.recommended, msg.node, msg.reason],
               differing(scan.items).map(({ id, subject, found, wanted, hosts }) => [
                 ...[id, subject, found, wantedWords(wanted, language), hosts.join(', ')],
                 reasons[id]?.[language] ?? '',
@@ -156,8 +158,8 @@ export function reportText(report: Report, language: Language, reader: Reader = 
       ? []
       : [
           section(
-            w.erasure,
-            w.erased(minute(erasure.at, made), markdownCell(erasure.by)),
+            msg.erasure,
+            msg.erased(minute(erasure.at, generatedAt), markdownCell(erasure.by)),
             erasure.erased.map((name) => `- ${markdownCell(name)}`).join('\n'),
           ),
         ]),
@@ -165,7 +167,7 @@ export function reportText(report: Report, language: Language, reader: Reader = 
   return `${sections.join('\n\n')}\n`;
 }
 
-/** What the first page says below the result of the health check. */
+/** The lines below the health check's result on the first page. */
 export function statementLines(report: Report, language: Language): string[] {
   const latest = report.runs.at(-1);
   const lines = healthDetails(report.health, language);
@@ -174,81 +176,81 @@ export function statementLines(report: Report, language: Language): string[] {
   return [...lines, recordWords[language].health.latestRun(operationIn(report, latest, language), outcome)];
 }
 
-/** Whether the health check is a run's only test, as in a repair and in an apply that was one. */
+/** Whether the cluster health check is a run's only test, as in a repair or an apply that only repaired. */
 export function isRepair({ steps }: RunState): boolean {
   const tests = [...steps].filter(({ phase }) => phase === 'verify');
   return tests.length > 0 && tests.every(({ title }) => title === clusterHealthy.title);
 }
 
-/** The latest successful run with all tests, which a backup, a renewal or a repair does not make; or else the latest. */
+/** The latest successful run with all tests (backups, renewals and repairs do not run them); failing that, the latest run. */
 export const finishingRun = (runs: readonly RunState[]): RunState | undefined => {
-  const whole = runs.filter(({ steps }) => [...steps].some(({ title }) => title === podNetwork.title));
-  const candidates = [whole, runs.filter((run) => !isRepair(run)), runs];
-  return candidates.flatMap((some) => some.findLast(({ status }) => status === 'success') ?? [])[0] ?? runs.at(-1);
+  const fullRuns = runs.filter(({ steps }) => [...steps].some(({ title }) => title === podNetwork.title));
+  const candidates = [fullRuns, runs.filter((run) => !isRepair(run)), runs];
+  return candidates.flatMap((group) => group.findLast(({ status }) => status === 'success') ?? [])[0] ?? runs.at(-1);
 };
 
 /** Each test and each check: purpose, steps, expected, found, conclusion, and the digest of its evidence. */
-function recordSections({ checked, tested = [], health, made }: Report, language: Language): string[] {
-  const w = reportWords[language];
-  const r = recordWords[language];
-  const c = r.recordColumns;
-  const tests = testRows(tested, health, made, language).map((test) =>
+function recordSections({ checked, tested = [], health, made: generatedAt }: Report, language: Language): string[] {
+  const msg = reportWords[language];
+  const recordMsg = recordWords[language];
+  const columns = recordMsg.recordColumns;
+  const tests = testRows(tested, health, generatedAt, language).map((test) =>
     table(
-      [c.purpose, markdownCell(test.purpose)],
+      [columns.purpose, markdownCell(test.purpose)],
       [
-        [w.when, `${test.when} · ${test.host}`],
-        [c.steps, test.steps],
-        [c.expected, test.expected],
-        [c.found, test.found],
-        [c.result, test.result],
-        [r.evidence, test.evidence],
+        [msg.when, `${test.when} · ${test.host}`],
+        [columns.steps, test.steps],
+        [columns.expected, test.expected],
+        [columns.found, test.found],
+        [columns.result, test.result],
+        [recordMsg.evidence, test.evidence],
       ],
     ),
   );
   return [
-    ...(tests.length === 0 ? [] : [section(r.tests, ...tests)]),
+    ...(tests.length === 0 ? [] : [section(recordMsg.tests, ...tests)]),
     ...(checked === undefined
       ? []
-      : [section(r.checks, checksLead(checked, language), tableOf(c, checkRows(checked, language)))]),
+      : [section(recordMsg.checks, checksLead(checked, language), tableFromRows(columns, checkRows(checked, language)))]),
   ];
 }
 
-function skippedSection({ runs, made }: Report, language: Language, reader: Reader): string[] {
-  const w = reportWords[language];
-  const finishing = finishingRun(runs);
-  const steps = finishing === undefined ? [] : skippedSteps(finishing);
+function skippedSection({ runs, made: generatedAt }: Report, language: Language, reader: Reader): string[] {
+  const msg = reportWords[language];
+  const lastFullRun = finishingRun(runs);
+  const steps = lastFullRun === undefined ? [] : skippedSteps(lastFullRun);
   if (steps.length === 0) return [];
   const rows = steps.map((step) => [
     wordsOf(step.title, language),
     step.host,
     step.skip?.by ?? '',
-    step.skip === undefined ? '' : minute(step.skip.at, made),
+    step.skip === undefined ? '' : minute(step.skip.at, generatedAt),
     skipCost(step.title, language) ?? '',
   ]);
-  return [section(w.skipped, w.skippedNote[reader], table([w.step, w.node, w.skippedBy, w.when, w.cost], rows))];
+  return [section(msg.skipped, msg.skippedNote[reader], table([msg.step, msg.node, msg.skippedBy, msg.when, msg.cost], rows))];
 }
 
 const section = (title: string, ...paragraphs: readonly string[]): string => [`## ${title}`, ...paragraphs].join('\n\n');
 
 /** A table of the fields that `columns` names. */
-const tableOf = (columns: Readonly<Record<string, string>>, rows: readonly Readonly<Record<string, string>>[]): string =>
+const tableFromRows = (columns: Readonly<Record<string, string>>, rows: readonly Readonly<Record<string, string>>[]): string =>
   table(
     Object.values(columns),
     rows.map((row) => Object.keys(columns).map((field) => row[field] ?? '')),
   );
 
-function certificateTable({ certificates, made }: Report, language: Language): string {
-  const w = reportWords[language];
+function certificateTable({ certificates, made: generatedAt }: Report, language: Language): string {
+  const msg = reportWords[language];
   const sorted = [...certificates].sort((a, b) => (`${a.notAfter} ${a.name}` < `${b.notAfter} ${b.name}` ? -1 : 1));
   return table(
-    [w.certificate, w.node, w.subject, w.issuer, w.from, w.until],
+    [msg.certificate, msg.node, msg.subject, msg.issuer, msg.from, msg.until],
     sorted.map(({ name, host, subject, issuer, notBefore, notAfter }) => [
       name,
       host ?? '',
       subject,
       issuer,
-      day(notBefore, made),
-      day(notAfter, made),
+      day(notBefore, generatedAt),
+      day(notAfter, generatedAt),
     ]),
   );
 }
@@ -260,44 +262,46 @@ export function operationIn({ operations }: Report, { run }: RunState, language:
 }
 
 function runSection(run: RunState, report: Report, language: Language): string[] {
-  const { made } = report;
-  const w = reportWords[language];
+  const { made: generatedAt } = report;
+  const msg = reportWords[language];
   const steps = [...run.steps];
-  const begun = run.startedAt === undefined ? '' : minute(run.startedAt, made);
-  const worked = steps.filter((step) => step.status !== 'satisfied' && step.startedAt !== undefined);
-  const did = worked.filter(({ status }) => status !== 'skipped').length;
-  // a test changes nothing; readers want to know that it passed
-  const told = steps.filter((step) => worked.includes(step) || (step.phase === 'verify' && step.status === 'satisfied'));
+  const startTime = run.startedAt === undefined ? '' : minute(run.startedAt, generatedAt);
+  const executed = steps.filter((step) => step.status !== 'satisfied' && step.startedAt !== undefined);
+  const executedCount = executed.filter(({ status }) => status !== 'skipped').length;
+  // tests change nothing, but readers want to see that they passed
+  const listed = steps.filter((step) => executed.includes(step) || (step.phase === 'verify' && step.status === 'satisfied'));
   return [
     `### ${run.run} ${markdownCell(operationIn(report, run, language))}`.trimEnd(),
-    w.run(begun, seconds(elapsed(run, run.at)), w.outcome[run.status], did, steps.length),
-    ...run.leftOut.map((one) => w.leftOut(markdownCell(problemLine(one, language)))),
+    msg.run(startTime, formatSeconds(elapsed(run, run.at)), msg.outcome[run.status], executedCount, steps.length),
+    ...run.leftOut.map((one) => msg.leftOut(markdownCell(formatProblemLine(one, language)))),
     ...availabilityLines(run.availability ?? [], language).map(markdownCell),
-    ...(told.length === 0 ? [] : [stepTable(told, run.at, language)]),
-    ...(run.problems.length === 0 ? [] : [run.problems.map((one) => `- ${markdownCell(problemLine(one, language))}`).join('\n')]),
+    ...(listed.length === 0 ? [] : [stepTable(listed, run.at, language)]),
+    ...(run.problems.length === 0
+      ? []
+      : [run.problems.map((one) => `- ${markdownCell(formatProblemLine(one, language))}`).join('\n')]),
   ];
 }
 
 /** What failed, on which host, and the known cause. */
-function problemLine(problem: Problem, language: Language): string {
+function formatProblemLine(problem: Problem, language: Language): string {
   const [first] = causesOf(problem);
-  const why = first === undefined ? [] : [first.cause.words[language](...first.named).what];
+  const cause = first === undefined ? [] : [first.cause.words[language](...first.named).what];
   const host = problem.host === undefined ? [] : [problem.host];
-  return [...host, explainInWindow(problem, language).what, ...why].join(language === 'zh' ? '：' : ': ');
+  return [...host, explainInWindow(problem, language).what, ...cause].join(language === 'zh' ? '：' : ': ');
 }
 
 const stepTable = (steps: readonly StepState[], at: number, language: Language): string => {
-  const w = reportWords[language];
+  const msg = reportWords[language];
   return table(
-    [w.phase, w.step, w.node, w.result, w.duration],
+    [msg.phase, msg.step, msg.node, msg.result, msg.duration],
     steps.map((step) => [
       phaseWords[step.phase][language],
       wordsOf(step.title, language),
       step.host,
       resultOf(step, language),
-      seconds(elapsed(step, at)),
+      formatSeconds(elapsed(step, at)),
     ]),
   );
 };
 
-const seconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(1)} s`;
+const formatSeconds = (milliseconds: number): string => `${(milliseconds / 1000).toFixed(1)} s`;

@@ -5,16 +5,18 @@ import type { Svg } from './topology/svg.ts';
 
 export type ReportFile = readonly [name: string, text: string];
 
-/** The results of one run. Those of the latest such run are also a section of the cluster's report and of the delivery document. */
+/**
+ * The report of a single run. That of the latest such run is also a section of the cluster's report and of the delivery document.
+ */
 export interface RunReport {
   /** Whether a run has results for this report. */
   readonly covers: (run: RunState) => boolean;
-  readonly files: (run: RunState, made: Made) => ReportFile[];
+  readonly files: (run: RunState, generatedAt: Made) => ReportFile[];
   /** The texts that do not depend on a run. `columns` has the heading of each key of a row. */
   readonly words: Readonly<Record<Language, { title: string; method: string; columns: Readonly<Record<string, string>> }>>;
   /** The name of the rows in Word templates, and the relative widths of their columns. */
   readonly table: { readonly tag: string; readonly widths: readonly number[] };
-  readonly content: (run: RunState, made: Made, language: Language) => RunReportContent;
+  readonly content: (run: RunState, generatedAt: Made, language: Language) => RunReportContent;
 }
 
 export interface RunReportContent {

@@ -2,7 +2,7 @@ import type { Language } from '../model/language.ts';
 import type { ForEach } from '../model/sentence.ts';
 import type { RunState, StepStatus } from '../operations/run/state.ts';
 
-interface ReportWords {
+interface ReportMessages {
   readonly title: (cluster: string) => string;
   readonly cluster: string;
   readonly item: string;
@@ -27,10 +27,10 @@ interface ReportWords {
   readonly from: string;
   readonly until: string;
   readonly runs: string;
-  readonly run: (begun: string, took: string, outcome: string, worked: number, steps: number) => string;
+  readonly run: (startTime: string, duration: string, outcome: string, executed: number, steps: number) => string;
   readonly outcome: Readonly<Record<RunState['status'], string>>;
+  readonly leftOut: (reason: string) => string;
   /** For a run with a damaged journal. */
-  readonly leftOut: (why: string) => string;
   readonly unreadable: string;
   readonly phase: string;
   readonly step: string;
@@ -38,9 +38,9 @@ interface ReportWords {
   readonly duration: string;
   readonly status: Readonly<Record<StepStatus, string>>;
   /** For a passed test. */
-  readonly proven: string;
+  readonly passed: string;
   /** For a skipped test. */
-  readonly notProven: string;
+  readonly notTested: string;
   readonly skipped: string;
   readonly skippedNote: ForEach;
   readonly cost: string;
@@ -57,7 +57,7 @@ interface ReportWords {
 }
 
 /** The texts of the report in both languages. */
-export const reportWords: Readonly<Record<Language, ReportWords>> = {
+export const reportWords: Readonly<Record<Language, ReportMessages>> = {
   en: {
     title: (cluster) => `Report on the cluster ${cluster}`,
     cluster: 'Cluster',
@@ -87,8 +87,8 @@ export const reportWords: Readonly<Record<Language, ReportWords>> = {
     from: 'Valid from',
     until: 'Valid until',
     runs: 'Runs',
-    run: (begun, took, outcome, worked, steps) =>
-      `Started ${begun}, took ${took}: ${outcome}. ${worked} of ${steps} steps did something.`,
+    run: (startTime, duration, outcome, executed, steps) =>
+      `Started ${startTime}, took ${duration}: ${outcome}. ${executed} of ${steps} steps did something.`,
     outcome: {
       'not-started': 'not started',
       running: 'not finished',
@@ -96,7 +96,7 @@ export const reportWords: Readonly<Record<Language, ReportWords>> = {
       failed: 'failed',
       cancelled: 'cancelled',
     },
-    leftOut: (why) => `Left out: ${why}`,
+    leftOut: (reason) => `Left out: ${reason}`,
     unreadable: 'The journal of this run is damaged: its result is not known.',
     phase: 'Phase',
     step: 'Step',
@@ -111,8 +111,8 @@ export const reportWords: Readonly<Record<Language, ReportWords>> = {
       failed: 'failed',
       cancelled: 'cancelled',
     },
-    proven: 'passed',
-    notProven: 'skipped: not tested',
+    passed: 'passed',
+    notTested: 'skipped: not tested',
     skipped: 'Skipped steps',
     skippedNote: {
       cli: 'The cluster was finished without these steps. To do them now: `barque apply`.',
@@ -159,10 +159,10 @@ export const reportWords: Readonly<Record<Language, ReportWords>> = {
     from: '生效日期',
     until: '到期日期',
     runs: '运行记录',
-    run: (begun, took, outcome, worked, steps) =>
-      `开始于 ${begun}，用时 ${took}，结果：${outcome}。共 ${steps} 个步骤，其中 ${worked} 个执行了操作。`,
+    run: (startTime, duration, outcome, executed, steps) =>
+      `开始于 ${startTime}，用时 ${duration}，结果：${outcome}。共 ${steps} 个步骤，其中 ${executed} 个执行了操作。`,
     outcome: { 'not-started': '未开始', running: '未结束', success: '成功', failed: '失败', cancelled: '已取消' },
-    leftOut: (why) => `未参与：${why}`,
+    leftOut: (reason) => `未参与：${reason}`,
     unreadable: '此次执行的日志已损坏，无法得知其结果。',
     phase: '阶段',
     step: '步骤',
@@ -177,8 +177,8 @@ export const reportWords: Readonly<Record<Language, ReportWords>> = {
       failed: '失败',
       cancelled: '已取消',
     },
-    proven: '已通过',
-    notProven: '已跳过：未验证',
+    passed: '已通过',
+    notTested: '已跳过：未验证',
     skipped: '跳过的步骤',
     skippedNote: {
       cli: '建成集群的那次执行跳过了以下步骤。如需补做：`barque apply`。',

@@ -8,7 +8,7 @@ import { paperSpec, siteOf } from './site.fixture.ts';
 const site = siteOf(paperSpec);
 const written = new Map(classicDocuments(site).map(({ path, content }) => [path, shown(content)]));
 
-/** The original's file for master01. */
+/** master01's configuration in the original 2018 procedure. */
 const original = `apiVersion: kubeadm.k8s.io/v1alpha1
 kind: MasterConfiguration
 api:
@@ -47,7 +47,7 @@ describe('the kubeadm configuration', () => {
     expect(second).toBe(original.replace('Address: 192.168.2.11', 'Address: 192.168.2.12'));
   });
 
-  test('has the networks and the port of a site where they are not the usual ones', () => {
+  test('includes the networks and the port if they differ from the defaults', () => {
     const other = siteOf(
       paperSpec.replace('10.96.0.0/12', '10.112.0.0/16').replace('  address: 192.168.2.5', '$&\n  port: 8443'),
     );
@@ -57,25 +57,25 @@ describe('the kubeadm configuration', () => {
   });
 });
 
-test.each(['procedure.en.md', 'procedure.zh-CN.md', 'procedure.sh'])('%s has the seventeen points in order', async (name) => {
+test.each(['procedure.en.md', 'procedure.zh-CN.md', 'procedure.sh'])('%s has all 17 steps in order', async (name) => {
   const text = written.get(name) ?? '';
-  const points = [...text.matchAll(/^(?:## |point_)(\d+)/gm)].map(([, number]) => Number(number));
-  expect(points).toEqual(Array.from({ length: 17 }, (_, at) => at + 1));
+  const stepNumbers = [...text.matchAll(/^(?:## |point_)(\d+)/gm)].map(([, number]) => Number(number));
+  expect(stepNumbers).toEqual(Array.from({ length: 17 }, (_, index) => index + 1));
   await expect(text).toMatchFileSnapshot(`golden/${name}.golden`);
 });
 
-test.each(['master01', 'worker02'])('the files of %s', async (name) => {
+test.each(['master01', 'worker02'])('renders the files of %s', async (name) => {
   const files = [...written].filter(([path]) => path.startsWith(`hosts/${name}/`));
   await expect(files.map(([path, text]) => `==> ${path}\n${text}`).join('\n')).toMatchFileSnapshot(`golden/${name}.golden`);
 });
 
-test('a site without a virtual address is refused', () => {
+test('rejects a spec without a VIP', () => {
   expect(() => siteOf(paperSpec.replace('kind: keepalived', 'kind: external'))).toThrow('spec.choice');
 });
 
 test.each([
   ['name: master01', `name: "m';reboot;'"`],
   ['address: 192.168.2.11', 'address: "$(reboot)"'],
-])('a spec with a shell command in place of %s is refused before it gets here', (good, bad) => {
+])('the spec parser rejects a shell command in place of %s', (good, bad) => {
   expect(parseSpec(paperSpec.replace(good, bad))).toHaveProperty('problems');
 });

@@ -9,21 +9,21 @@ import { type ClassicSite, versions } from './site.ts';
  * Flannel finds its NIC by the node's address (the kubelet's `--node-ip`), because a NIC may have another name on another host.
  * Without `--iface` it takes the NIC of the default route.
  */
-const flannel = (podSubnet: string): string[] => [
+const installFlannel = (podSubnet: string): string[] => [
   `sed -e 's|"Network": ".*"|"Network": "${podSubnet}"|' \\`,
   "  -e 's/^\\( *\\)- --kube-subnet-mgr$/&\\n\\1- --iface=$(NODE_IP)/' \\",
   "  -e 's/^\\( *\\)env:$/&\\n\\1- { name: NODE_IP, valueFrom: { fieldRef: { fieldPath: status.hostIP } } }/' \\",
   '  /root/packages/kube-flannel.yml | kubectl apply -f -',
 ];
 
-/** Waits until so many nodes are Ready, and fails after five minutes. The kubectl of 2018 has no `wait`. */
-const untilReady = ({ length }: readonly unknown[]): string =>
+/** A command that waits until all these nodes are Ready, and fails after five minutes. kubectl 1.10 has no `wait`. */
+const waitUntilReady = ({ length }: readonly unknown[]): string =>
   `timeout 300 sh -c 'until [ "$(kubectl get nodes --no-headers | grep -cw Ready)" -ge ${length} ]; do sleep 2; done'`;
 
-/** Points 11 to 17: the cluster, what runs in it, and its address. */
+/** Steps 11 to 17: the cluster, its add-ons and its VIP. */
 export function clusterPoints({ spec, nodes, masters, first, workers, virtual }: ClassicSite): readonly Point[] {
   const url = `https://${virtual.address}:${apiPort(spec)}`;
-  const server = `'s|server: .*|server: ${url}|'`;
+  const replaceServer = `'s|server: .*|server: ${url}|'`;
   return [
     {
       title: { en: 'kubeadm init', zh: 'kubeadm init' },
@@ -57,8 +57,8 @@ export function clusterPoints({ spec, nodes, masters, first, workers, virtual }:
         en: 'On a host with more than one NIC, `--iface` makes Flannel take the one with the address of the node. Calico, Canal and Weave Net are possible instead, if podSubnet in the configuration of kubeadm is theirs.',
         zh: '主机有多块网卡时，`--iface` 让 Flannel 使用节点地址所在的网卡。也可改用 Calico、Canal 或 Weave Net，但 kubeadm 配置中的 podSubnet 须与其一致。',
       },
-      work: [{ on: [first], lines: flannel(spec.network.podSubnet) }],
-      check: { on: [first], lines: [untilReady(masters), 'kubectl -n kube-system get pods -o wide', 'kubectl get nodes'] },
+      work: [{ on: [first], lines: installFlannel(spec.network.podSubnet) }],
+      check: { on: [first], lines: [waitUntilReady(masters), 'kubectl -n kube-system get pods -o wide', 'kubectl get nodes'] },
       expected: {
         en: 'All masters are Ready, and all pods run soon after.',
         zh: '所有 master 均为 Ready，随后所有 Pod 均为 Running。',
@@ -74,14 +74,14 @@ export function clusterPoints({ spec, nodes, masters, first, workers, virtual }:
         {
           on: nodes,
           lines: [
-            // first: a policy that drops would end this connection too, once there are no rules
+            // reset the policies first: once the rules are flushed, a DROP policy would cut this connection
             ...['INPUT', 'FORWARD', 'OUTPUT'].map((chain) => `iptables -P ${chain} ACCEPT`),
             ...['filter', 'nat'].flatMap((table) => [`iptables -t ${table} -F`, `iptables -t ${table} -X`]),
             'systemctl restart docker kubelet',
           ],
         },
       ],
-      check: { on: [first], lines: [untilReady(masters), 'kubectl -n kube-system get pods -o wide'] },
+      check: { on: [first], lines: [waitUntilReady(masters), 'kubectl -n kube-system get pods -o wide'] },
       expected: { en: 'All pods run again within a minute.', zh: '一分钟内所有 Pod 恢复为 Running。' },
     },
     {
@@ -93,7 +93,7 @@ export function clusterPoints({ spec, nodes, masters, first, workers, virtual }:
       work: [
         { lines: workers.map((node) => `${remote(first, 'kubeadm token create --print-join-command')} | ${remote(node, 'sh')}`) },
       ],
-      check: { on: [first], lines: [untilReady(nodes), 'kubectl get nodes'] },
+      check: { on: [first], lines: [waitUntilReady(nodes), 'kubectl get nodes'] },
       expected: { en: 'All nodes are Ready.', zh: '所有节点均为 Ready。' },
     },
     {
@@ -145,11 +145,11 @@ export function clusterPoints({ spec, nodes, masters, first, workers, virtual }:
           on: [first],
           lines: [
             `timeout 60 sh -c 'until curl -fsk ${url}/healthz; do sleep 1; done'`,
-            `kubectl -n kube-system get configmap kube-proxy -o yaml | sed ${server} | kubectl replace -f -`,
+            `kubectl -n kube-system get configmap kube-proxy -o yaml | sed ${replaceServer} | kubectl replace -f -`,
             'kubectl -n kube-system delete pod -l k8s-app=kube-proxy',
           ],
         },
-        { on: workers, lines: [`sed -i ${server} /etc/kubernetes/kubelet.conf`, 'systemctl restart kubelet'] },
+        { on: workers, lines: [`sed -i ${replaceServer} /etc/kubernetes/kubelet.conf`, 'systemctl restart kubelet'] },
       ],
       check: { on: [first], lines: [`kubectl --server ${url} get nodes`] },
       expected: { en: 'All nodes are Ready.', zh: '所有节点均为 Ready。' },

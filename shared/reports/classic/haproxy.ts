@@ -1,10 +1,13 @@
 import { apiPort } from '../../spec/resolve.ts';
 import type { ClassicSite } from './site.ts';
 
-/** Where HAProxy listens on each master; the API server has the usual port. */
+/** The port on which HAProxy listens on each master; the API server has the default port. */
 export const balancedPort = 8443;
 
-/** haproxy.cfg: spreads connections over the API servers. `kubectl logs -f` and watches are silent for long. */
+/**
+ * haproxy.cfg: balances connections across the API servers. The timeouts are long because watches and `kubectl logs -f` can be
+ * idle.
+ */
 export const haproxyCfg = ({ spec, masters }: ClassicSite): string => `defaults
     mode tcp
     timeout connect 5s

@@ -15,7 +15,7 @@ import { apiCheck, keepalivedConf } from './keepalived.ts';
 import { masterConfiguration } from './kubeadm.ts';
 import type { ClassicSite } from './site.ts';
 
-/** The lines that point 1 adds to /etc/hosts. */
+/** The file with the lines that step 1 adds to /etc/hosts. */
 export const namesFile = '/etc/hosts.kubernetes';
 export const kubeadmFile = '/etc/kubernetes/kubeadm.yaml';
 
@@ -32,7 +32,7 @@ export const hostFiles = (site: ClassicSite, node: NamedNode): FileResource[] =>
   ...(node.master ? masterFiles(site, node) : []),
 ];
 
-/** Read after 10-kubeadm.conf of the package, whose variables it sets anew. */
+/** Loaded after the package's 10-kubeadm.conf, whose variables it overrides. */
 const kubeletDropIn = ({ spec: { network } }: ClassicSite, { nodeAddress }: NamedNode): string =>
   lines(
     '[Service]',
@@ -41,7 +41,7 @@ const kubeletDropIn = ({ spec: { network } }: ClassicSite, { nodeAddress }: Name
     `Environment="KUBELET_EXTRA_ARGS=--node-ip=${nodeAddress}"`,
   );
 
-/** All masters get the same CAs, which kubeadm then uses: otherwise each `kubeadm init` would make a cluster of its own. */
+/** All masters get the same CAs, which kubeadm then uses: otherwise each `kubeadm init` would create a separate cluster. */
 const masterFiles = (site: ClassicSite, node: NamedNode): FileResource[] => [
   ...pair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
   ...pair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),

@@ -7,14 +7,14 @@ import { kubeadmFile, namesFile } from './host-files.ts';
 import { type Point, remote } from './point.ts';
 import { type ClassicSite, versions } from './site.ts';
 
-const allow = (...rules: readonly string[]): string[] => [
+const openFirewall = (...rules: readonly string[]): string[] => [
   'if systemctl --quiet is-active firewalld; then',
   ...rules.map((rule) => `  firewall-cmd --permanent ${rule}`),
   '  firewall-cmd --reload',
   'fi',
 ];
 
-/** Points 1 to 10: the hosts, their certificates and etcd. */
+/** Steps 1 to 10: the hosts, their certificates and etcd. */
 export function hostPoints({ spec, nodes, masters, first }: ClassicSite): readonly Point[] {
   const { arch, network, certificates } = spec;
   const { directory, ca, server, peer, client } = etcdFiles(spec);
@@ -38,13 +38,13 @@ export function hostPoints({ spec, nodes, masters, first }: ClassicSite): readon
       },
       work: [
         {
-          // files alone, without their directories: tar would give /etc the mode of the copy
+          // archive only files, not directories: tar would apply the copy's mode to /etc
           lines: nodes.map((node) => {
             const files = `(cd hosts/${node.name} && find . -type f | tar -cf - -T -)`;
             return `${files} | ${remote(node, 'tar --no-same-owner -C / -xpf -')}`;
           }),
         },
-        // the first line ends the last one of the file, where that is missing
+        // the sed command adds a trailing newline if the file has none
         { on: nodes, lines: ["sed -i '$a\\' /etc/hosts", `grep -vxFf /etc/hosts ${namesFile} >>/etc/hosts || true`] },
       ],
       check: { on: nodes, lines: ['hostname', `getent hosts ${names}`] },
@@ -99,14 +99,14 @@ export function hostPoints({ spec, nodes, masters, first }: ClassicSite): readon
       work: [
         {
           on: nodes,
-          lines: allow(
+          lines: openFirewall(
             ...['10250/tcp', '8472/udp', `${network.nodePorts}/tcp`].map((port) => `--add-port=${port}`),
             `--zone=trusted --add-source=${network.podSubnet}`,
           ),
         },
         {
           on: masters,
-          lines: allow(
+          lines: openFirewall(
             ...[apiPort(spec), balancedPort, '2379-2380', '10251-10252'].map((port) => `--add-port=${port}/tcp`),
             `--add-rich-rule='rule protocol value="vrrp" accept'`,
           ),

@@ -2,12 +2,12 @@ import { layout } from '../../model/layout.ts';
 import { apiPort, type NamedNode } from '../../spec/resolve.ts';
 import type { ClassicSite } from './site.ts';
 
-// Facts: keepalived.conf(5) of version 1.3, which CentOS 7 has. It lacks much that the configuration for current clusters uses.
+// Written for keepalived.conf(5) of version 1.3, which CentOS 7 ships. It lacks many options that current clusters use.
 
-/** Stands for the NIC where the spec names none; point 16 replaces it. */
+/** The placeholder for the NIC if the spec names none; step 16 replaces it. */
 export const unknownNic = 'CARD';
 
-/** keepalived.conf: the master with the address keeps it as long as its API server answers. */
+/** keepalived.conf: a master keeps the VIP as long as its API server is healthy. */
 export const keepalivedConf = ({ virtual }: ClassicSite, node: NamedNode): string => `global_defs {
     router_id ${node.hostname}
     script_user root

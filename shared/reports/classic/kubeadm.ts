@@ -3,9 +3,9 @@ import { etcdFiles } from '../../spec/etcd-files.ts';
 import { apiPort, type Peer } from '../../spec/resolve.ts';
 import { type ClassicSite, versions } from './site.ts';
 
-/** What kubeadm and the API server take by themselves, and the file therefore leaves out. */
+/** The defaults of kubeadm and the API server, which the file omits. */
 const defaults = new Set<string | number>([6443, '10.96.0.0/12', 'cluster.local', '30000-32767']);
-const unusual = (settings: Readonly<Record<string, string | number>>) =>
+const withoutDefaults = (settings: Readonly<Record<string, string | number>>) =>
   Object.fromEntries(Object.entries(settings).filter(([, value]) => !defaults.has(value)));
 
 /** The configuration of `kubeadm init` (v1alpha1) for one master. Only `advertiseAddress` differs between them. */
@@ -17,7 +17,7 @@ export function masterConfiguration({ spec, masters, virtual }: ClassicSite, { n
   const configuration = {
     apiVersion: 'kubeadm.k8s.io/v1alpha1',
     kind: 'MasterConfiguration',
-    api: { advertiseAddress: nodeAddress, ...unusual({ bindPort: apiPort(spec) }) },
+    api: { advertiseAddress: nodeAddress, ...withoutDefaults({ bindPort: apiPort(spec) }) },
     apiServerCertSANs: [...new Set([...names, ...spec.apiServer.extraSans])],
     etcd: {
       endpoints: addresses.map((address) => `https://${address}:2379`),
@@ -25,11 +25,11 @@ export function masterConfiguration({ spec, masters, virtual }: ClassicSite, { n
       certFile: client.certificate,
       keyFile: client.key,
     },
-    apiServerExtraArgs: { 'endpoint-reconciler-type': 'lease', ...unusual({ 'service-node-port-range': nodePorts }) },
-    networking: { podSubnet, ...unusual({ serviceSubnet, dnsDomain }) },
+    apiServerExtraArgs: { 'endpoint-reconciler-type': 'lease', ...withoutDefaults({ 'service-node-port-range': nodePorts }) },
+    networking: { podSubnet, ...withoutDefaults({ serviceSubnet, dnsDomain }) },
     kubeProxy: { config: { mode: 'iptables' } },
     kubernetesVersion: `v${versions.kubernetes}`,
   };
-  // lists as the original has them, so that both can be compared as text
+  // indent lists like the original procedure, so that both can be compared as text
   return dump(configuration, { lineWidth: -1, seqNoIndent: true });
 }

@@ -2,25 +2,25 @@ import type { Words } from '../../model/language.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 import { commandLine } from '../../model/text/shell-words.ts';
 
-/** Lines of a shell: for root on each of these nodes, or for the operator's machine if there is no `on`. */
+/** Shell commands, run as root on each node in `on`, or on the operator's machine if `on` is absent. */
 export interface Work {
   readonly on?: readonly NamedNode[];
   readonly lines: readonly string[];
 }
 
-/** One point of the procedure. */
+/** One numbered step of the procedure. */
 export interface Point {
   readonly title: Words;
   readonly text: Words;
   readonly work: readonly Work[];
-  /** Shows whether it worked. */
+  /** The commands that verify the step. */
   readonly check: Work;
   readonly expected: Words;
 }
 
 /**
- * Runs a command as root on a host, from the operator's machine. The schema of the spec allows nearly all characters in a login, but none that
- * a shell would interpret in the name or the address of a host.
+ * Builds the ssh command that runs `command` as root on a host. The spec's schema allows almost any character in a user name, but
+ * no shell metacharacters in a host's name or address.
  */
 export const remote = ({ access, port, address }: NamedNode, command: string): string => {
   const asRoot = access.become.kind === 'none' ? command : `sudo -nH ${command}`;

@@ -3,7 +3,7 @@ import { runbookWords } from '../runbook/markdown-words.ts';
 import type { Point, Work } from './point.ts';
 import { type ClassicSite, notice, versions } from './site.ts';
 
-const words = {
+const messages = {
   en: {
     title: (cluster: string) => `Kubernetes ${versions.kubernetes} for the cluster ${cluster}: the procedure of 2018`,
     about: [
@@ -32,22 +32,22 @@ const words = {
   },
 };
 
-/** The procedure for people. */
-export function procedureMarkdown({ spec }: ClassicSite, points: readonly Point[], language: Language): string {
-  const w = words[language];
+/** Renders the procedure as a Markdown guide. */
+export function procedureMarkdown({ spec }: ClassicSite, steps: readonly Point[], language: Language): string {
+  const msg = messages[language];
   const { about, listed } = runbookWords[language];
   const block = ({ on, lines }: Work) =>
-    `${about(on === undefined ? w.here : w.on(listed(on.map(({ name }) => name))), '').trim()}\n\n\`\`\`sh\n${lines.join('\n')}\n\`\`\``;
+    `${about(on === undefined ? msg.here : msg.on(listed(on.map(({ name }) => name))), '').trim()}\n\n\`\`\`sh\n${lines.join('\n')}\n\`\`\``;
   const parts = [
-    `# ${w.title(spec.name)}`,
+    `# ${msg.title(spec.name)}`,
     `**${notice[language]}**`,
-    w.about.map((line) => `- ${line}`).join('\n'),
-    ...points.flatMap(({ title, text, work, check, expected }, at) => [
-      `## ${at + 1}. ${title[language]}`,
+    msg.about.map((line) => `- ${line}`).join('\n'),
+    ...steps.flatMap(({ title, text, work, check, expected }, index) => [
+      `## ${index + 1}. ${title[language]}`,
       text[language],
       ...work.map(block),
-      `**${w.check}** ${block(check)}`,
-      about(w.expected, expected[language]),
+      `**${msg.check}** ${block(check)}`,
+      about(msg.expected, expected[language]),
     ]),
   ];
   return `${parts.join('\n\n')}\n`;

@@ -2,8 +2,8 @@ import { comment } from '../../model/text/shell-words.ts';
 import { type Point, remote, type Work } from './point.ts';
 import { type ClassicSite, notice } from './site.ts';
 
-/** The procedure as a POSIX script for the operator's machine, with a function for each point. */
-export const procedureScript = ({ nodes }: ClassicSite, points: readonly Point[]): string => `#!/bin/sh
+/** The procedure as a POSIX script for the operator's machine, with a function for each step. */
+export const procedureScript = ({ nodes }: ClassicSite, steps: readonly Point[]): string => `#!/bin/sh
 ${comment(notice.en)}
 ${comment(notice.zh)}
 set -eu
@@ -18,7 +18,7 @@ ${nodes.map((node) => `  ${node.name}) set -- ${remote(node, 'sh -eu')} ;;`).joi
   { echo '{' && cat && echo '} </dev/null'; } | "$@"
 }
 
-${points.map(pointFunction).join('\n')}
+${steps.map(renderStepFunction).join('\n')}
 if [ $# -eq 0 ]; then
   echo "$0 NUMBER...: ./procedure.en.md, ./procedure.zh-CN.md" >&2
   exit 64
@@ -26,13 +26,13 @@ fi
 for point in "$@"; do "point_$point"; done
 `;
 
-const pointFunction = ({ title, work, check }: Point, at: number): string => `${comment(`${at + 1}. ${title.en}`)}
-point_${at + 1}() {
-${[...work, check].map(shell).join('\n')}
+const renderStepFunction = ({ title, work, check }: Point, index: number): string => `${comment(`${index + 1}. ${title.en}`)}
+point_${index + 1}() {
+${[...work, check].map(renderBlock).join('\n')}
 }
 `;
 
-const shell = ({ on, lines }: Work): string =>
+const renderBlock = ({ on, lines }: Work): string =>
   on === undefined
     ? lines.join('\n')
     : `for host in ${on.map(({ name }) => name).join(' ')}; do\n  on "$host" <<'END'\n${lines.join('\n')}\nEND\ndone`;

@@ -5,13 +5,13 @@ import { problem, ProblemError } from '../../problems/problem.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { NamedNode } from '../../spec/resolve.ts';
 
-/** What must be known before anything of the procedure is used. */
+/** The warning at the top of every document of the procedure. */
 export const notice: Words = {
   en: 'For Kubernetes 1.10 only, which has had no security fixes for years. Barque writes this procedure, but does not run it, and it was only tested with Kubernetes 1.23 and Docker 20.10.',
   zh: '仅适用于 Kubernetes 1.10，该版本多年前已停止安全更新。Barque 只生成此部署步骤，不会执行；仅用 Kubernetes 1.23 和 Docker 20.10 测试过。',
 };
 
-/** The programs of the procedure. */
+/** The software versions that the procedure installs. */
 export const versions = {
   kubernetes: '1.10.3',
   cni: '0.6.0',
@@ -26,21 +26,22 @@ export interface ClassicSite extends LeafCluster {
   readonly masters: readonly NamedNode[];
   readonly first: NamedNode;
   readonly workers: readonly NamedNode[];
-  /** The address that Keepalived holds. */
+  /** The VIP that Keepalived holds. */
   readonly virtual: { readonly address: string; readonly routerId: number };
 }
 
 /**
- * Takes nodes, logins, networks and names from a spec. What it says about etcd and hardening is for current versions.
- * @throws {ProblemError} `spec.choice` if the endpoint is no virtual address
+ * Takes nodes, logins, networks and names from a spec. Its etcd and hardening settings only apply to current versions and are
+ * overridden.
+ * @throws {ProblemError} `spec.choice` if the endpoint is not a Keepalived VIP
  */
-export function classicSite(given: ClusterSpec): ClassicSite {
-  const { endpoint } = given;
+export function classicSite(original: ClusterSpec): ClassicSite {
+  const { endpoint } = original;
   if (endpoint.kind !== 'keepalived')
     throw new ProblemError(problem('spec.choice', { path: 'endpoint.kind', found: endpoint.kind, allowed: ['keepalived'] }));
   const spec: ClusterSpec = {
-    ...given,
-    etcd: { ...given.etcd, topology: 'external', files: 'classic' },
+    ...original,
+    etcd: { ...original.etcd, topology: 'external', files: 'classic' },
     hardening: undefined,
   };
   const { nodes } = unsurveyed(spec);

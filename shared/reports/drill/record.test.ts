@@ -20,7 +20,7 @@ test("the cluster's report has the latest drill with its verdict, its cause and 
   );
 });
 
-test('a cluster without a drill claims none', () => {
+test('the report mentions no drill if none was run', () => {
   expect(reportFiles(report).filter(([name, text]) => /drill/i.test(name + text))).toEqual([]);
 });
 
@@ -36,7 +36,7 @@ test('the JSON has the verdict of the drill and of each fault', () => {
   });
 });
 
-test('a cancelled drill is not called passed, and names stay text', () => {
+test('a cancelled drill is reported as not completed, and names are escaped', () => {
   const faults = (run.faults ?? []).slice(0, 1).map((fault) => ({ ...fault, host: '<img src=x>' }));
   const [[, page] = []] = drillFiles({ ...run, cluster: '<b>', status: 'cancelled', problems: [], faults }, report.made);
   expect(page).toContain('not completed');

@@ -9,17 +9,22 @@ import { explainInWindow } from '../../problems/problem.ts';
 import { type Made, minute, zoneOf } from '../local-time.ts';
 import { drillWords } from './words.ts';
 
-/** What a drill's report needs of its run. */
+/** The fields of a run that a drill's report needs. */
 export type DrillRun = Pick<RunState, 'run' | 'cluster' | 'status' | 'startedAt' | 'finishedAt' | 'problems' | 'faults'>;
 
 /** The latest drill that measured anything. */
 export const latestDrill = (runs: readonly RunState[]): RunState | undefined =>
   runs.findLast(({ faults }) => faults !== undefined);
 
-export function drillSummary({ status, startedAt = 0, faults = [] }: DrillRun, made: Made, language: Language): string {
-  const words = drillWords[language];
-  const outcome = words.outcome[status === 'success' || status === 'failed' ? status : 'other'];
-  return words.summary(`${minute(startedAt, made)} ${zoneOf(made)}`, outcome, faults.filter(hasPassed).length, faults.length);
+export function drillSummary({ status, startedAt = 0, faults = [] }: DrillRun, generatedAt: Made, language: Language): string {
+  const msg = drillWords[language];
+  const outcome = msg.outcome[status === 'success' || status === 'failed' ? status : 'other'];
+  return msg.summary(
+    `${minute(startedAt, generatedAt)} ${zoneOf(generatedAt)}`,
+    outcome,
+    faults.filter(hasPassed).length,
+    faults.length,
+  );
 }
 
 /** A fault's row under `drillWords.columns`. */
@@ -27,26 +32,26 @@ export function faultRow(
   result: FaultResult,
   language: Language,
 ): Record<keyof (typeof drillWords)[Language]['columns'], string> {
-  const words = drillWords[language];
-  const worst = (isApi: boolean): string => {
+  const msg = drillWords[language];
+  const formatWorstOutage = (isApi: boolean): string => {
     const probes = result.probes.filter(({ probe }) => probe.startsWith('api-') === isApi);
     const [first] = probes;
     return first
-      ? words.withBudget(words.seconds(inSeconds(Math.max(...probes.map((one) => longestOutage(one))))), first.budgetMs / 1000)
+      ? msg.withBudget(msg.seconds(inSeconds(Math.max(...probes.map((one) => longestOutage(one))))), first.budgetMs / 1000)
       : '–';
   };
   const { recoveredAt, injectedAt } = result;
   return {
     fault: faultWords[result.fault][language],
     host: result.host,
-    api: worst(true),
-    workload: worst(false),
-    recovery: recoveredAt === undefined ? '–' : words.seconds(inSeconds(recoveredAt - injectedAt)),
-    result: words.outcome[hasPassed(result) ? 'success' : 'failed'],
+    api: formatWorstOutage(true),
+    workload: formatWorstOutage(false),
+    recovery: recoveredAt === undefined ? '–' : msg.seconds(inSeconds(recoveredAt - injectedAt)),
+    result: msg.outcome[hasPassed(result) ? 'success' : 'failed'],
   };
 }
 
-/** Each problem of the run in a line, with what to do. */
+/** One line for each problem of the run, with its remedies. */
 export const findingLines = ({ problems }: DrillRun, language: Language): string[] =>
   problems.map((problem) => {
     const { what, found, remedies } = explainInWindow(problem, language);
@@ -55,21 +60,21 @@ export const findingLines = ({ problems }: DrillRun, language: Language): string
   });
 
 /** The paragraphs of a drill's report as Markdown, without a heading. */
-export function drillParagraphs(run: DrillRun, made: Made, language: Language): string[] {
-  const words = drillWords[language];
+export function drillParagraphs(run: DrillRun, generatedAt: Made, language: Language): string[] {
+  const msg = drillWords[language];
   const findings = findingLines(run, language).map((line) => `- ${markdownCell(line)}`);
   return [
-    `**${drillSummary(run, made, language)}**`,
-    words.method,
+    `**${drillSummary(run, generatedAt, language)}**`,
+    msg.method,
     markdownTable(
-      Object.values(words.columns),
+      Object.values(msg.columns),
       (run.faults ?? []).map((result) => Object.values(faultRow(result, language))),
     ),
-    ...(findings.length === 0 ? [] : [`### ${words.findings}`, findings.join('\n')]),
+    ...(findings.length === 0 ? [] : [`### ${msg.findings}`, findings.join('\n')]),
   ];
 }
 
-/** The report for programs. Times are in ms since the epoch. */
+/** The machine-readable report. Times are in ms since the epoch. */
 export function drillJson({ run, cluster, status, startedAt, finishedAt, problems, faults = [] }: DrillRun): string {
   const withOutage = (probe: ProbeResult) => ({ ...probe, longestOutageMs: longestOutage(probe) });
   const results = faults.map((result) => ({ ...result, passed: hasPassed(result), probes: result.probes.map(withOutage) }));

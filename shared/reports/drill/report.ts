@@ -9,19 +9,19 @@ import { timelineOf } from './timeline.ts';
 import { drillWords } from './words.ts';
 
 /** The report of one failover drill, with the timeline of each fault. */
-export function drillPage(run: DrillRun, made: Made, language: Language): string {
-  const words = drillWords[language];
-  const title = words.heading(words.title, run.cluster);
+export function drillPage(run: DrillRun, generatedAt: Made, language: Language): string {
+  const msg = drillWords[language];
+  const title = msg.heading(msg.title, run.cluster);
   return htmlPage(title, language, [
     `<h1>${escaped(title)}</h1>`,
-    ...blocksOf(drillParagraphs(run, made, language).join('\n\n')).map(blockHtml),
+    ...blocksOf(drillParagraphs(run, generatedAt, language).join('\n\n')).map(blockHtml),
     ...(run.faults ?? []).map((result) => svgText(timelineOf(result, language))),
-    `<p>${words.signatures}</p>`,
+    `<p>${msg.signatures}</p>`,
   ]);
 }
 
-export const drillFiles = (run: DrillRun, made: Made): ReportFile[] => [
-  ...(['en', 'zh'] as const).map((language): ReportFile => [`drill.${language}.html`, drillPage(run, made, language)]),
+export const drillFiles = (run: DrillRun, generatedAt: Made): ReportFile[] => [
+  ...(['en', 'zh'] as const).map((language): ReportFile => [`drill.${language}.html`, drillPage(run, generatedAt, language)]),
   ['drill.json', drillJson(run)],
 ];
 
@@ -30,10 +30,10 @@ export const drillReport: RunReport = {
   files: drillFiles,
   words: drillWords,
   table: { tag: 'faults', widths: [6, 3, 4, 4, 3.5, 2.5] },
-  content: (run, made, language) => ({
-    summary: drillSummary(run, made, language),
+  content: (run, generatedAt, language) => ({
+    summary: drillSummary(run, generatedAt, language),
     rows: (run.faults ?? []).map((result) => ({ cells: faultRow(result, language), timeline: timelineOf(result, language) })),
     findings: findingLines(run, language),
-    paragraphs: drillParagraphs(run, made, language),
+    paragraphs: drillParagraphs(run, generatedAt, language),
   }),
 };

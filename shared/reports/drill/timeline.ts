@@ -15,19 +15,19 @@ const colours = { fault: '#e4edfb', ok: '#bfe3cd', errors: '#e9a23b', outage: '#
 
 /** A fault's timeline: a row for each probe, with its outages and failed requests, in seconds since the injection. */
 export function timelineOf(result: FaultResult, language: Language): Svg {
-  const words = drillWords[language];
+  const msg = drillWords[language];
   const { injectedAt, healedAt, endedAt, probes } = result;
   const length = Math.max(1000, endedAt - injectedAt);
-  const xOf = (at: number) =>
+  const timeToX = (at: number) =>
     plot.left + Math.round((plot.right - plot.left) * Math.min(1, Math.max(0, (at - injectedAt) / length)));
   const bottom = plot.top + probes.length * row.height;
-  const text = (x: number, y: number, content: string, more: Svg['attributes'] = {}) =>
-    svg('text', { x, y, fill: ink.text, ...more }, content);
+  const text = (x: number, y: number, content: string, attributes: Svg['attributes'] = {}) =>
+    svg('text', { x, y, fill: ink.text, ...attributes }, content);
   const span = ({ from, to }: Outage, y: number, height: number, fill: string) =>
-    svg('rect', { x: xOf(from), y, width: Math.max(2, xOf(to) - xOf(from)), height, fill });
+    svg('rect', { x: timeToX(from), y, width: Math.max(2, timeToX(to) - timeToX(from)), height, fill });
   const tick = 1000 * ([1, 2, 5, 10, 30, 60, 120].find((seconds) => length / seconds <= 10_000) ?? Math.ceil(length / 10_000));
-  const ticks = Array.from({ length: Math.floor(length / tick) + 1 }, (_, at) => at * tick);
-  const heading = words.heading(faultWords[result.fault][language], result.host);
+  const ticks = Array.from({ length: Math.floor(length / tick) + 1 }, (_, index) => index * tick);
+  const heading = msg.heading(faultWords[result.fault][language], result.host);
   return svg(
     'svg',
     {
@@ -40,18 +40,18 @@ export function timelineOf(result: FaultResult, language: Language): Svg {
     svg('title', {}, heading),
     svg('rect', { x: 0, y: 0, width, height: bottom + 26, fill: '#ffffff' }),
     text(8, 20, heading, { 'font-weight': 600, 'font-size': 13 }),
-    ...(['fault', 'errors', 'outage'] as const).flatMap((kind, at) => {
-      const x = [440, 510, 665][at] ?? 0;
+    ...(['fault', 'errors', 'outage'] as const).flatMap((kind, index) => {
+      const x = [440, 510, 665][index] ?? 0;
       return [
         svg('rect', { x, y: 11, width: 14, height: row.bar, fill: colours[kind] }),
-        text(x + 19, 20, words.legend[kind], { fill: ink.quiet }),
+        text(x + 19, 20, msg.legend[kind], { fill: ink.quiet }),
       ];
     }),
-    text(plot.right + 12, 20, words.sentFrom(result.from.slice(0, 12)), { fill: ink.quiet }),
+    text(plot.right + 12, 20, msg.sentFrom(result.from.slice(0, 12)), { fill: ink.quiet }),
     span({ from: injectedAt, to: healedAt }, plot.top - 4, bottom - plot.top + 4, colours.fault),
-    ...probes.flatMap((probe, at) => {
-      const y = plot.top + at * row.height;
-      const outage = `${words.seconds(inSeconds(longestOutage(probe)))}  ·  ${words.failed(probe.failed, probe.sent)}`;
+    ...probes.flatMap((probe, index) => {
+      const y = plot.top + index * row.height;
+      const outage = `${msg.seconds(inSeconds(longestOutage(probe)))}  ·  ${msg.failed(probe.failed, probe.sent)}`;
       return [
         text(8, y + 9, probeName(probe.probe, language).slice(0, 30)),
         span({ from: injectedAt, to: endedAt }, y, row.bar, colours.ok),
@@ -61,7 +61,7 @@ export function timelineOf(result: FaultResult, language: Language): Svg {
       ];
     }),
     ...ticks.flatMap((ms) => {
-      const x = xOf(injectedAt + ms);
+      const x = timeToX(injectedAt + ms);
       return [
         svg('line', { x1: x, x2: x, y1: bottom, y2: bottom + 4, stroke: ink.line }),
         text(x, bottom + 17, `${ms / 1000} s`, { fill: ink.quiet, 'text-anchor': 'middle' }),

@@ -7,13 +7,13 @@ import { wordsOf } from '../../operations/step-kinds.ts';
 import { runbookWords } from './markdown-words.ts';
 import { commandLine } from '../../model/text/shell-words.ts';
 
-/** What changes on one host, in plain words. */
+/** The changes on one host, described for a reader. */
 export interface HostChanges {
   readonly host: string;
   readonly steps: readonly {
     readonly title: string;
     readonly risk: PlannedStep['risk'];
-    /** `writes files: /etc/hosts, /etc/fstab`. */
+    /** The step's actions, such as `writes files: /etc/hosts, /etc/fstab`. */
     readonly does: readonly string[];
   }[];
   readonly services: readonly string[];
@@ -22,24 +22,24 @@ export interface HostChanges {
 
 /** What a plan changes, host by host: for the runbook, the change sheet and the screen before the run. */
 export function changesByHost(planned: readonly PlannedStep[], language: Language): readonly HostChanges[] {
-  const w = runbookWords[language];
+  const msg = runbookWords[language];
   const changing = planned.filter(({ satisfied, changes }) => !satisfied && changes.some(({ kind }) => !kindNamed(kind)?.isTest));
   const hosts = [...new Set(changing.map(({ host }) => host))];
   return hosts.map((host) => {
     const steps = changing.filter((step) => step.host === host);
     const changes = steps.flatMap((step) => step.changes);
-    const forever = steps.filter(({ risk }) => risk === 'irreversible').map(({ title }) => wordsOf(title, language));
+    const irreversible = steps.filter(({ risk }) => risk === 'irreversible').map(({ title }) => wordsOf(title, language));
     return {
       host,
       steps: steps.map(({ title, risk, changes }) => ({
         title: wordsOf(title, language),
         risk,
-        does: doesOf(changes, language),
+        does: describeActions(changes, language),
       })),
-      services: [...new Set(changes.filter(({ kind }) => kindNamed(kind)?.isService).map(thing))],
+      services: [...new Set(changes.filter(({ kind }) => kindNamed(kind)?.isService).map(changeTarget))],
       undo: [
-        ...kindsOf(changes).flatMap(({ undone }) => undone?.[language] ?? []),
-        ...(forever.length > 0 ? [w.forever.replace('{steps}', w.listed(forever))] : []),
+        ...distinctKinds(changes).flatMap(({ undone }) => undone?.[language] ?? []),
+        ...(irreversible.length > 0 ? [msg.irreversibleSteps.replace('{steps}', msg.listed(irreversible))] : []),
       ],
     };
   });
@@ -47,42 +47,47 @@ export function changesByHost(planned: readonly PlannedStep[], language: Languag
 
 type Change = PlannedStep['changes'][number];
 
-/** The kinds of these changes, in the order in which they come first. */
-const kindsOf = (changes: readonly Change[]) =>
+/** The distinct resource kinds of these changes, in order of first appearance. */
+const distinctKinds = (changes: readonly Change[]) =>
   [...new Set(changes.map(({ kind }) => kindNamed(kind)))].filter((kind) => kind !== undefined);
 
-/** `/etc/hosts` of `file /etc/hosts`; a command is its words. */
-const thing = ({ what, kind, argv }: Change): string =>
+/** The target of a change: `/etc/hosts` for `file /etc/hosts`, or a command's command line. */
+const changeTarget = ({ what, kind, argv }: Change): string =>
   argv ? commandLine(argv) : what.slice((kindNamed(kind)?.called ?? kind).length + 1);
 
-const doesOf = (changes: readonly Change[], language: Language): string[] =>
-  kindsOf(changes).map((kind) => {
-    const things = [...new Set(changes.filter((change) => kindNamed(change.kind) === kind).map(thing))];
+const describeActions = (changes: readonly Change[], language: Language): string[] =>
+  distinctKinds(changes).map((kind) => {
+    const targets = [...new Set(changes.filter((change) => kindNamed(change.kind) === kind).map(changeTarget))];
     const does = kind.does[language];
-    if (typeof does === 'function') return does(things);
-    const w = runbookWords[language];
-    return kind.about ? w.about(does, w.listed(things)) : does;
+    if (typeof does === 'function') return does(targets);
+    const msg = runbookWords[language];
+    return kind.about ? msg.about(does, msg.listed(targets)) : does;
   });
 
-/** The plan as Markdown, for whoever approves it: per host in plain words, then every difference. Holds no secret. */
+/** Renders the plan as Markdown for approval: a description per host, then every diff. Contains no secret. */
 export function runbookMarkdown(cluster: NamedCluster, planned: readonly PlannedStep[], language: Language): string {
-  const w = runbookWords[language];
+  const msg = runbookWords[language];
   const hosts = changesByHost(planned, language);
   const count = (risk?: PlannedStep['risk']) =>
     hosts.flatMap(({ steps }) => steps).filter((s) => !risk || s.risk === risk).length;
   const parts = [
-    `# ${inline(w.title(cluster.name))}`,
+    `# ${escapeInline(msg.title(cluster.name))}`,
     ...(cluster.practice === true ? [`**${practiceWords[language].note}**`] : []),
-    count() === 0 ? w.nothing : w.summary(count(), hosts.length, count('irreversible')),
+    count() === 0 ? msg.nothing : msg.summary(count(), hosts.length, count('irreversible')),
     ...hosts.flatMap(({ host, steps, services, undo }) => [
-      `## ${inline(host)}`,
-      `### ${w.changes}`,
-      list(steps.map(({ title, risk, does }) => `**${inline(title)}**${w.aside(w.risk[risk])}\n${list(does.map(inline), '  ')}`)),
-      `### ${w.services}`,
-      services.length === 0 ? w.noServices : list(services.map(inline)),
-      `### ${w.undo}`,
-      list(undo.map(inline)),
-      ...differencesOn(host, planned, language),
+      `## ${escapeInline(host)}`,
+      `### ${msg.changes}`,
+      list(
+        steps.map(
+          ({ title, risk, does }) =>
+            `**${escapeInline(title)}**${msg.parenthesize(msg.risk[risk])}\n${list(does.map(escapeInline), '  ')}`,
+        ),
+      ),
+      `### ${msg.services}`,
+      services.length === 0 ? msg.noServices : list(services.map(escapeInline)),
+      `### ${msg.undo}`,
+      list(undo.map(escapeInline)),
+      ...renderHostDiffs(host, planned, language),
     ]),
   ];
   return `${parts.join('\n\n')}\n`;
@@ -90,22 +95,24 @@ export function runbookMarkdown(cluster: NamedCluster, planned: readonly Planned
 
 const list = (items: readonly string[], indent = ''): string => items.map((item) => `${indent}- ${item}`).join('\n');
 
-/** Text that is nothing but text in Markdown, on one line. */
-const inline = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ').replace(/[\\`*_[\]<>#|]/g, '\\$&');
+/** Escapes text for Markdown and collapses it to one line. */
+const escapeInline = (text: string): string => text.replace(/[\p{Cc}\p{Cf}\s]+/gu, ' ').replace(/[\\`*_[\]<>#|]/g, '\\$&');
 
-function differencesOn(host: string, planned: readonly PlannedStep[], language: Language): string[] {
-  const found = planned.filter((step) => step.host === host && !step.satisfied).flatMap((step) => details(step, language));
-  return found.length === 0 ? [] : [`### ${runbookWords[language].details}`, ...found];
+function renderHostDiffs(host: string, planned: readonly PlannedStep[], language: Language): string[] {
+  const diffs = planned
+    .filter((step) => step.host === host && !step.satisfied)
+    .flatMap((step) => renderStepDiffs(step, language));
+  return diffs.length === 0 ? [] : [`### ${runbookWords[language].details}`, ...diffs];
 }
 
-function details({ title, changes }: PlannedStep, language: Language): string[] {
-  const shown = changes.filter(({ differences }) => differences.length > 0);
-  return shown.flatMap(({ what, differences }) => {
+function renderStepDiffs({ title, changes }: PlannedStep, language: Language): string[] {
+  const withDiffs = changes.filter(({ differences }) => differences.length > 0);
+  return withDiffs.flatMap(({ what, differences }) => {
     const text = differences.map((line) => differenceWords(line.replace(/[\p{Cc}\p{Cf}]+/gu, ' '), language)).join('\n');
-    // a fence that is longer than any in the text ends where it should
+    // the fence must be longer than any run of backticks in the text
     const fence = '`'.repeat(Math.max(3, ...[...text.matchAll(/`+/g)].map(([ticks]) => ticks.length + 1)));
     return [
-      runbookWords[language].about(inline(wordsOf(title, language)), inline(resourceWords(what, language))),
+      runbookWords[language].about(escapeInline(wordsOf(title, language)), escapeInline(resourceWords(what, language))),
       `${fence}diff\n${text}\n${fence}`,
     ];
   });

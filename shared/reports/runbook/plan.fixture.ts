@@ -17,7 +17,7 @@ const step = (id: Step['id'], phase: Step['phase'], title: Step['title'], rest: 
   ...rest,
 });
 
-/** A plan with one of most kinds of resources: two hosts, one waits for the other. */
+/** A plan with most kinds of resources, on two hosts of which one waits for the other. */
 export const samplePlan: Plan = {
   cluster: 'demo',
   kubernetes: '1.34.4',
@@ -103,7 +103,7 @@ export const samplePlan: Plan = {
   ],
 };
 
-/** A plan as it is compared with hosts that have nothing yet; documents differ from what stands there in a line or two. */
+/** Diffs a plan against empty hosts; managed blocks get a short diff with hostile characters. */
 export const comparedWithBareHosts = ({ steps }: Plan): PlannedStep[] =>
   steps.map(({ id, phase, title, host, risk, resources }) => ({
     id,

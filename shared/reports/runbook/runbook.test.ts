@@ -8,16 +8,16 @@ import { comment } from '../../model/text/shell-words.ts';
 const planned = comparedWithBareHosts(samplePlan);
 
 describe.each(['en', 'zh'] as const)('the runbook (%s)', (language) => {
-  test('as Markdown: what changes on each host, which services are touched, how it is undone', async () => {
+  test("renders each host's changes, affected services and undo steps as Markdown", async () => {
     await expect(runbookMarkdown({ name: 'demo' }, planned, language)).toMatchFileSnapshot(`golden/runbook.${language}.md`);
   });
 
-  test('as a shell script', async () => {
+  test('renders as a shell script', async () => {
     await expect(runbookShell(samplePlan, language)).toMatchFileSnapshot(`golden/runbook.${language}.sh.golden`);
   });
 });
 
-test('the script holds no step that is done, and waits for no such step', () => {
+test('the script omits satisfied steps and does not wait for them', () => {
   const script = runbookShell(
     samplePlan,
     'en',
@@ -28,17 +28,17 @@ test('the script holds no step that is done, and waits for no such step', () => 
   expect(runbookShell(samplePlan, 'en')).toContain("  wait_for 'm1: kubeadm init'\n  say 'w1: kubeadm join'");
 });
 
-test('values that are known only later are read from files, which are asked for before anything is changed', () => {
+test('the script reads deferred values from files, and checks that they exist before any change', () => {
   const script = runbookShell(samplePlan, 'en');
   expect([...script.matchAll(/^ {2}need (.*)$/gm)].map(([, names]) => names)).toEqual(['pki.ca.crt pki.ca.key', 'join']);
   expect(script).toContain('late join base64');
 });
 
-test('a file with a secret in it is for root alone, whatever its mode', () => {
+test('the script writes a file that contains a secret with mode 600, whatever its planned mode', () => {
   expect(runbookShell(samplePlan, 'en')).toContain('put 600 /etc/barque/join.conf');
 });
 
-test('a comment stays one line', () => {
+test('a shell comment never spans several lines', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (text) => {
       expect(comment(text)).toMatch(/^#[^\r\n\u2028\u0085]*$/);
@@ -46,7 +46,7 @@ test('a comment stays one line', () => {
   );
 });
 
-test('a plan that changes nothing says so, and health checks are no changes', () => {
+test('reports a plan with only health checks left as having no changes', () => {
   const done = planned.map((step) => (step.changes.every(({ kind }) => kind === 'proof') ? step : { ...step, satisfied: true }));
   expect(changesByHost(done, 'en')).toEqual([]);
   expect(runbookMarkdown({ name: 'demo' }, done, 'en')).toContain('Nothing is to be changed');
@@ -55,21 +55,21 @@ test('a plan that changes nothing says so, and health checks are no changes', ()
 test.each([
   ['en', 'Practice mode: '],
   ['zh', '演练模式：'],
-] as const)('a practice cluster’s plan says before anything else that it is one (%s)', (language, note) => {
+] as const)('starts with a practice notice for a practice cluster (%s)', (language, note) => {
   const markdown = runbookMarkdown({ name: 'demo', practice: true }, planned, language);
   const script = runbookShell(samplePlan, language, [], true);
   for (const head of [markdown.split('\n## ')[0], script.split('\nset -eu')[0]]) expect(head).toContain(note);
   expect(runbookShell(samplePlan, language)).not.toContain(note);
 });
 
-test('what is said in Chinese has Chinese punctuation, and no name of the program’s own', () => {
+test('uses Chinese punctuation and no internal identifiers in Chinese', () => {
   const does = changesByHost(planned, 'zh').flatMap(({ steps }) => steps.flatMap((step) => step.does));
   expect(does).toContain('写入文件：/etc/kubernetes/pki/ca.crt、/etc/kubernetes/pki/ca.key');
   expect(does).toContain('将 1 个镜像导入 containerd');
   for (const text of does) expect(text).not.toMatch(/: |, |nodes-ready|static pods/);
 });
 
-test('the name of the cluster is only text in the headings, whatever it contains', () => {
+test('escapes the name of the cluster in headings', () => {
   const name = '[demo](x)\nreboot';
   expect(runbookMarkdown({ name }, planned, 'en')).toMatch(/^# .* \\\[demo\\\]\(x\) reboot\n/);
   const script = runbookShell({ ...samplePlan, cluster: name }, 'en');

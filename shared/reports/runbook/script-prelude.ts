@@ -5,7 +5,7 @@ import { type NamedCluster, practiceWords } from '../../bundle/practice/words.ts
 import type { Language } from '../../model/language.ts';
 import { proxyVariables } from '../../model/text/unit.ts';
 
-const words = {
+const messages = {
   en: {
     usage: (cluster: string) => [
       `Installs the Kubernetes cluster ${cluster} by hand, host by host, as Barque would.`,
@@ -40,16 +40,16 @@ const words = {
   },
 } as const;
 
-/** What stands at the head of the script: what it needs, and a function for each kind of resource. */
+/** The head of the script: usage notes, and a shell function for each kind of resource. */
 export function prelude(cluster: NamedCluster, values: readonly string[], language: Language): string {
-  const say = words[language];
+  const msg = messages[language];
   const practice = cluster.practice === true ? [practiceWords[language].note, ''] : [];
-  const login = values.includes(registryAuthorization) ? [say.login] : [];
+  const login = values.includes(registryAuthorization) ? [msg.login] : [];
   // a line break would end the comment
   const name = cluster.name.replace(/[\p{C}\p{Z}]+/gu, ' ');
-  const about = [...practice, ...say.usage(name), ...login, '', say.values, ...values.map((one) => `  ${one}`)];
+  const header = [...practice, ...msg.usage(name), ...login, '', msg.values, ...values.map((one) => `  ${one}`)];
   return `#!/bin/sh
-${about.map((line) => `# ${line}`.trimEnd()).join('\n')}
+${header.map((line) => `# ${line}`.trimEnd()).join('\n')}
 set -eu
 umask 077
 PATH=${nodePath}
@@ -58,14 +58,14 @@ unset ${proxyVariables.join(' ')}
 BLOBS=\${BLOBS:-/root/barque/blobs/sha256}
 VALUES=\${VALUES:-/root/barque/values}
 NODE=\${1-}
-[ "$(id -u)" = 0 ] || { echo '${say.root}' >&2; exit 1; }
+[ "$(id -u)" = 0 ] || { echo '${msg.root}' >&2; exit 1; }
 
 say() { printf '%s\\n' "$*"; }
 
 # NAME...: each is there before anything is changed
 need() {
   for name in "$@"; do
-    [ -f "$VALUES/$name" ] || { say "$name ${say.missing}" >&2; exit 1; }
+    [ -f "$VALUES/$name" ] || { say "$name ${msg.missing}" >&2; exit 1; }
   done
 }
 
@@ -166,20 +166,20 @@ import_image() {
 
 # STEP...: what other hosts must have done first
 wait_for() {
-  say '${say.wait}' "$@"
+  say '${msg.wait}' "$@"
   read -r _
 }
 
-already() { say '${say.done}'; }
+already() { say '${msg.done}'; }
 `;
 }
 
-/** The end of the script: the steps of the host that it runs on. */
+/** The end of the script, which runs the steps of the host named by its argument. */
 export const dispatch = (hosts: readonly string[], body: (host: string) => string, language: Language): string =>
   `case $NODE in
 ${hosts.map((host) => `${host})\n${body(host)}\n  ;;`).join('\n')}
 *)
-  say '${words[language].host} ${hosts.join(' ')}' >&2
+  say '${messages[language].host} ${hosts.join(' ')}' >&2
   exit 64
   ;;
 esac

@@ -7,9 +7,9 @@ import { dispatch, prelude } from './script-prelude.ts';
 import { comment, commandLine, quoted } from '../../model/text/shell-words.ts';
 
 /**
- * The plan as one POSIX shell script, for those who must type: run on each host with the host's name. It does what the steps say that are
- * not satisfied, and waits for a person where another host comes first. Secrets are named in it, never held.
- * @param planned the plan as it was compared with the hosts; every step is written out without it
+ * Renders the plan as one POSIX shell script for manual installation, run on each host with that host's name. It performs the
+ * unsatisfied steps, and pauses where another host must go first. It refers to secrets by name and contains none.
+ * @param planned the plan diffed against the hosts; without it, every step is included
  * @param practice whether the plan is a practice cluster's
  */
 export function runbookShell(plan: Plan, language: Language, planned: readonly PlannedStep[] = [], practice = false): string {
@@ -17,38 +17,38 @@ export function runbookShell(plan: Plan, language: Language, planned: readonly P
   const steps = plan.steps.filter(({ id }) => !done.has(id));
   const hosts = [...new Set(steps.map(({ host }) => host))];
   return [
-    prelude({ name: plan.cluster, practice }, valuesOf(steps), language),
+    prelude({ name: plan.cluster, practice }, listDeferredValues(steps), language),
     ...steps.map((step) => stepFunction(step, language)),
     dispatch(hosts, (host) => hostBody(steps, host, language), language),
   ].join('\n');
 }
 
-const functionOf = ({ id }: Step): string => `step_${id.replace(/[^A-Za-z0-9]/g, '_')}`;
+const functionName = ({ id }: Step): string => `step_${id.replace(/[^A-Za-z0-9]/g, '_')}`;
 
 function stepFunction(step: Step, language: Language): string {
   const body = step.resources.map((resource) => kindOf(resource).shell(resource)).join('\n');
-  return `${comment(`${step.host}: ${wordsOf(step.title, language)}`)}\n${functionOf(step)}() {\n${body === '' ? ':' : body}\n}\n`;
+  return `${comment(`${step.host}: ${wordsOf(step.title, language)}`)}\n${functionName(step)}() {\n${body === '' ? ':' : body}\n}\n`;
 }
 
 function hostBody(steps: readonly Step[], host: string, language: Language): string {
-  const own = new Map(steps.map((step) => [step.id, step]));
-  const here = steps.filter((step) => step.host === host);
-  const values = valuesOf(here);
+  const stepsById = new Map(steps.map((step) => [step.id, step]));
+  const hostSteps = steps.filter((step) => step.host === host);
+  const values = listDeferredValues(hostSteps);
   const need = values.length === 0 ? [] : [`  need ${commandLine(values)}`];
-  const lines = here.flatMap((step) => {
-    const others = step.needs.flatMap((id) => own.get(id) ?? []).filter((need) => need.host !== host);
-    const labels = others.map((need) => quoted(`${need.host}: ${wordsOf(need.title, language)}`));
+  const lines = hostSteps.flatMap((step) => {
+    const remoteDependencies = step.needs.flatMap((id) => stepsById.get(id) ?? []).filter((need) => need.host !== host);
+    const labels = remoteDependencies.map((need) => quoted(`${need.host}: ${wordsOf(need.title, language)}`));
     return [
       ...(labels.length === 0 ? [] : [`  wait_for ${labels.join(' ')}`]),
       `  say ${quoted(`${host}: ${wordsOf(step.title, language)}`)}`,
-      `  ${functionOf(step)}`,
+      `  ${functionName(step)}`,
     ];
   });
   return [...need, ...lines].join('\n');
 }
 
-/** The names of the deferred values in what these steps bring, each once. */
-const valuesOf = (steps: readonly Step[]): string[] => {
+/** The distinct names of the deferred values that these steps use. */
+const listDeferredValues = (steps: readonly Step[]): string[] => {
   const resources = steps.flatMap((step) => step.resources);
   return [...new Set(resources.flatMap((resource) => kindOf(resource).values?.(resource) ?? []))].sort();
 };

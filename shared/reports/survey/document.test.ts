@@ -11,7 +11,7 @@ import { surveyOf } from './survey.ts';
 const uid = 'c0ffee00c0ffee00c0ffee00c0ffee00';
 const names = ['a', 'b', 'c', 'd'] as const;
 
-function surveyed(change: Partial<Record<(typeof names)[number], Partial<HostFacts>>>): Surveyed {
+function buildSurveyData(change: Partial<Record<(typeof names)[number], Partial<HostFacts>>>): Surveyed {
   const nodes = names.map((name, i) => ({
     ...emptyNode(name),
     name,
@@ -25,12 +25,12 @@ function surveyed(change: Partial<Record<(typeof names)[number], Partial<HostFac
     ...surveyOf(draft, facts, uid),
     ...{ site: 'site', cluster: uid, nodes },
     found: new Map<string, ProbeResult>([
-      ...[...facts].map(([name, of]) => [name, { facts: of }] as const),
+      ...[...facts].map(([name, hostFacts]) => [name, { facts: hostFacts }] as const),
       ['c', { problems: [failed] }],
     ]),
   };
 }
-const site = surveyed({
+const site = buildSurveyData({
   a: {
     firewalls: ['firewalld'],
     selinux: 'enforcing',
@@ -46,7 +46,7 @@ const site = surveyed({
 });
 
 describe('the document of a site survey', () => {
-  test.each(['en', 'zh'] as const)('has the text of the golden file (%s)', async (language) => {
+  test.each(['en', 'zh'] as const)('matches the golden file (%s)', async (language) => {
     await expect(surveyMarkdown(site, language)).toMatchFileSnapshot(`golden/survey.${language}.md`);
   });
 
@@ -59,11 +59,11 @@ describe('the document of a site survey', () => {
   });
 
   test('escapes text from hosts', () => {
-    const lines = surveyMarkdown(surveyed({}), 'en').split('\n').length;
+    const lines = surveyMarkdown(buildSurveyData({}), 'en').split('\n').length;
     fc.assert(
-      fc.property(fc.string({ unit: 'binary', maxLength: 4096 }), (said) => {
-        const hostile = surveyed({
-          a: { hostname: said, kernel: `6.1 ${said}`, os: { id: 'debian', version: '12', name: said } },
+      fc.property(fc.string({ unit: 'binary', maxLength: 4096 }), (hostileText) => {
+        const hostile = buildSurveyData({
+          a: { hostname: hostileText, kernel: `6.1 ${hostileText}`, os: { id: 'debian', version: '12', name: hostileText } },
         });
         const text = surveyMarkdown({ ...hostile, findings: [] }, 'en');
         expect(text.split('\n')).toHaveLength(lines);

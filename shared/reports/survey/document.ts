@@ -15,7 +15,7 @@ export interface ProbeResult {
   readonly problems?: readonly Problem[] | undefined;
 }
 
-/** Everything that is in the document. */
+/** The content of the survey document. */
 export interface Surveyed {
   readonly site: string;
   /** The workspace's uid. */
@@ -27,55 +27,55 @@ export interface Surveyed {
 }
 
 /** The tables of a survey: conclusions, hosts and findings. Sizes are in GB, times in UTC. */
-export const surveySheets = (surveyed: Surveyed, language: Language): Sheet[] =>
-  sheetsOf(surveyed, language).map(({ rows, ...sheet }) => ({
+export const surveySheets = (survey: Surveyed, language: Language): Sheet[] =>
+  buildSheets(survey, language).map(({ rows, ...sheet }) => ({
     ...sheet,
-    rows: rows.map((row) => row.map((value) => (typeof value === 'string' ? value.slice(0, longestCell) : value))),
+    rows: rows.map((row) => row.map((value) => (typeof value === 'string' ? value.slice(0, maxCellLength) : value))),
   }));
 
-/** Spreadsheets accept little more. */
-const longestCell = 32_000;
+/** Just below the cell length limit of spreadsheets. */
+const maxCellLength = 32_000;
 
-function sheetsOf(surveyed: Surveyed, language: Language): Sheet[] {
-  const w = surveyWords[language];
-  const { nodes, found, findings, newest, site } = surveyed;
-  const known = [...found.values()].flatMap(({ facts }) => facts ?? []);
-  const moments = known.map(seenAt);
+function buildSheets(survey: Surveyed, language: Language): Sheet[] {
+  const msg = surveyWords[language];
+  const { nodes, found, findings, newest, site } = survey;
+  const hostFacts = [...found.values()].flatMap(({ facts }) => facts ?? []);
+  const probeTimes = hostFacts.map(seenAt);
   return [
     {
-      title: w.summary,
-      head: [w.item, w.value],
+      title: msg.summary,
+      head: [msg.item, msg.value],
       rows: [
-        [w.site, site],
-        [w.looked, moments.length === 0 ? '' : minute(Math.max(...moments))],
-        [w.hosts, w.hostsSeen(known.length, nodes.length)],
-        [w.kubernetes, newest.version ?? w.noVersion],
-        ...(newest.next ? [[w.whyNot(newest.next.minor), newest.next.limits.map((limit) => w.limit(limit)).join('; ')]] : []),
-        [w.nothingChanged, w.nothingChangedMeans],
+        [msg.site, site],
+        [msg.checkedAt, probeTimes.length === 0 ? '' : formatUtcTime(Math.max(...probeTimes))],
+        [msg.hosts, msg.hostsChecked(hostFacts.length, nodes.length)],
+        [msg.kubernetes, newest.version ?? msg.noVersion],
+        ...(newest.next ? [[msg.whyNot(newest.next.minor), newest.next.limits.map((limit) => msg.limit(limit)).join('; ')]] : []),
+        [msg.nothingChanged, msg.nothingChangedMeans],
       ],
     },
     {
-      title: w.hosts,
-      head: [...w.columns],
-      rows: nodes.map((node) => [node.name, node.address, w.roles[node.roles], ...cellsOf(node.name, surveyed, language)]),
+      title: msg.hosts,
+      head: [...msg.columns],
+      rows: nodes.map((node) => [node.name, node.address, msg.roles[node.roles], ...buildHostCells(node.name, survey, language)]),
     },
     {
-      title: w.findings,
-      head: [w.severity, w.host, w.what, w.foundThere, w.expected, w.remedies],
+      title: msg.findings,
+      head: [msg.severity, msg.host, msg.what, msg.foundThere, msg.expected, msg.remedies],
       rows: findings.map(({ severity, problem }) => {
-        const { what, found: there, expected, remedies } = explain(problem, language);
-        return [w.severities[severity], problem.host ?? w.everywhere, what, there, expected, remedies.join('; ')];
+        const { what, found: actual, expected, remedies } = explain(problem, language);
+        return [msg.severities[severity], problem.host ?? msg.allHosts, what, actual, expected, remedies.join('; ')];
       }),
     },
   ];
 }
 
-function cellsOf(name: string, { found, cluster }: Surveyed, language: Language): (string | number)[] {
-  const w = surveyWords[language];
+function buildHostCells(name: string, { found, cluster }: Surveyed, language: Language): (string | number)[] {
+  const msg = surveyWords[language];
   const { facts, problems } = found.get(name) ?? {};
   if (facts === undefined) {
     const [problem] = problems ?? [];
-    return [problem === undefined ? w.notSeen : explain(problem, language).what];
+    return [problem === undefined ? msg.notChecked : explain(problem, language).what];
   }
   const { hostname, os, arch, kernel, cgroup, cpus, memoryBytes, skewMs } = facts;
   return [
@@ -87,7 +87,7 @@ function cellsOf(name: string, { found, cluster }: Surveyed, language: Language)
     cpus,
     gigabytes(memoryBytes),
     disksOf(facts)
-      .map((disk) => w.disk(disk.path, disk.type, gigabytes(disk.freeBytes), gigabytes(disk.sizeBytes)))
+      .map((disk) => msg.disk(disk.path, disk.type, gigabytes(disk.freeBytes), gigabytes(disk.sizeBytes)))
       .join('; '),
     nicsOf(facts)
       .map(({ name: nic, addresses }) => [nic, ...addresses.map((a) => `${a.address}/${a.prefix}`)].join(' '))
@@ -96,29 +96,27 @@ function cellsOf(name: string, { found, cluster }: Surveyed, language: Language)
     facts.selinux,
     occupantsOf(facts, cluster)
       .filter(({ what }) => what !== 'selinux')
-      .map((occupant) => w.occupant(occupant))
+      .map((occupant) => msg.occupant(occupant))
       .join('; '),
   ];
 }
 
-const gigabytes = (of: number): number => Math.round(of / 1e8) / 10;
+const gigabytes = (bytes: number): number => Math.round(bytes / 1e8) / 10;
 
-/** `2026-03-01 08:00`, of ms since the epoch. */
-const minute = (at: number): string => new Date(at).toISOString().slice(0, 16).replace('T', ' ');
+/** Formats ms since the epoch as `2026-03-01 08:00`. */
+const formatUtcTime = (at: number): string => new Date(at).toISOString().slice(0, 16).replace('T', ' ');
 
 /** The survey as Markdown. The same content always gives the same text. */
-export function surveyMarkdown(surveyed: Surveyed, language: Language): string {
-  const w = surveyWords[language];
-  const sections = surveySheets(surveyed, language).map(
-    ({ title, head, rows }) => `## ${title}\n\n${rows.length === 0 ? w.none : table(head, rows)}`,
+export function surveyMarkdown(survey: Surveyed, language: Language): string {
+  const msg = surveyWords[language];
+  const sections = surveySheets(survey, language).map(
+    ({ title, head, rows }) => `## ${title}\n\n${rows.length === 0 ? msg.none : table(head, rows)}`,
   );
-  return `${[`# ${w.title(markdownCell(surveyed.site))}`, ...sections].join('\n\n')}\n`;
+  return `${[`# ${msg.title(markdownCell(survey.site))}`, ...sections].join('\n\n')}\n`;
 }
 
 function table(head: readonly string[], rows: Sheet['rows']): string {
   const line = (cells: readonly string[]) => `| ${cells.join(' | ')} |`;
-  const whole = rows.map((row) => head.map((_, at) => markdownCell(String(row[at] ?? ''))));
-  return [line(head), line(head.map(() => '---')), ...whole.map(line)].join('\n');
+  const paddedRows = rows.map((row) => head.map((_, at) => markdownCell(String(row[at] ?? ''))));
+  return [line(head), line(head.map(() => '---')), ...paddedRows.map(line)].join('\n');
 }
-
-/** Escapes text from hosts, so that it cannot end the cell or the line, or be read as HTML. */

@@ -2,37 +2,37 @@ import { leftoverPaths } from '../../preflight/leftovers.ts';
 import type { Nic, HostFacts } from '../../model/facts.ts';
 import { runtimesIn } from './runtimes.ts';
 
-/** Something on a host that may conflict with a cluster. */
+/** Existing software or state on a host that may conflict with a cluster. */
 export type Occupant =
   | { readonly what: 'firewall' | 'runtime'; readonly name: string }
   | { readonly what: 'selinux'; readonly mode: 'permissive' | 'enforcing' }
   | { readonly what: 'swap'; readonly bytes: number }
-  /** It belongs to a cluster of Barque's that is not the one that asks. */
+  /** The host belongs to a different Barque cluster. */
   | { readonly what: 'cluster' }
   /** Files of another cluster. */
   | { readonly what: 'leftovers'; readonly paths: readonly string[] };
 
-/** What is already installed on a host. `cluster` is the uid of the present workspace. */
+/** Lists what is already installed on a host. `cluster` is the uid of the current workspace. */
 export function occupantsOf({ firewalls, present, selinux, swapBytes, cluster: owner }: HostFacts, cluster: string): Occupant[] {
-  const strange = owner !== undefined && owner !== cluster;
+  const isOtherCluster = owner !== undefined && owner !== cluster;
   const paths = owner === undefined ? leftoverPaths.filter((path) => present.includes(path)) : [];
   return [
     ...firewalls.map((name) => ({ what: 'firewall' as const, name })),
     ...runtimesIn(present).map((name) => ({ what: 'runtime' as const, name })),
     ...(selinux === 'enforcing' || selinux === 'permissive' ? [{ what: 'selinux' as const, mode: selinux }] : []),
     ...(swapBytes > 0 ? [{ what: 'swap' as const, bytes: swapBytes }] : []),
-    ...(strange ? [{ what: 'cluster' as const }] : []),
+    ...(isOtherCluster ? [{ what: 'cluster' as const }] : []),
     ...(paths.length > 0 ? [{ what: 'leftovers' as const, paths }] : []),
   ];
 }
 
 /** File systems without permanent data, and those that are read-only. */
-const noDisk = /^(|tmpfs|devtmpfs|ramfs|overlay|squashfs|iso9660|efivarfs|fuse\..*|nsfs|autofs)$/;
+const nonDiskTypes = /^(|tmpfs|devtmpfs|ramfs|overlay|squashfs|iso9660|efivarfs|fuse\..*|nsfs|autofs)$/;
 
 /** The file systems on which a cluster could keep its data, the largest first. */
 export const disksOf = ({ mounts }: Pick<HostFacts, 'mounts'>): HostFacts['mounts'] =>
   mounts
-    .filter(({ path, type, sizeBytes }) => sizeBytes > 0 && !noDisk.test(type) && !/^\/boot(\/|$)/.test(path))
+    .filter(({ path, type, sizeBytes }) => sizeBytes > 0 && !nonDiskTypes.test(type) && !/^\/boot(\/|$)/.test(path))
     .sort((a, b) => b.sizeBytes - a.sizeBytes);
 
 /** The NICs that connect a host to others. */

@@ -13,7 +13,7 @@ export const runtimeSockets = {
 
 export const runtimeNeeds: Needs = { paths: [...Object.keys(runtimeSockets), layout.containerdSocket] };
 
-/** Those that run on a host. Beside Barque's containerd the standard socket may be a link to that, so it shows no other. */
+/** Detects the runtimes on a host. If Barque's containerd is present, the standard socket may be a link to it and is ignored. */
 export const runtimesIn = (present: readonly string[]): string[] =>
   Object.entries(runtimeSockets)
     .flatMap(([path, name]) => (present.includes(path) ? [name] : []))

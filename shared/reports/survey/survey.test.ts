@@ -12,7 +12,7 @@ import { surveyOf } from './survey.ts';
 const uid = 'c0ffee00c0ffee00c0ffee00c0ffee00';
 const addressOf = (i: number) => `10.0.0.${i + 1}`;
 /** Nodes with these names, all other fields empty. */
-const draftOf = (...names: string[]): Draft => ({
+const buildDraft = (...names: string[]): Draft => ({
   ...emptyDraft('site', 'survey'),
   nodes: names.map((name, i) => ({ ...emptyNode(`n${i}`), name, address: addressOf(i) })),
 });
@@ -24,17 +24,17 @@ const newest = releases.map(newestOf).at(-1);
 
 describe('a site survey', () => {
   test('needs no bundle, endpoint or roles to report findings', () => {
-    const found = codes(draftOf('a', 'b'), {
+    const found = codes(buildDraft('a', 'b'), {
       a: { firewalls: ['firewalld'], skewMs: 90_000 },
       b: { machineId: 'id-of-a', present: ['/etc/kubernetes/admin.conf'], mounts: [] },
     });
     expect(found).toEqual(expect.arrayContaining(['b check.machine-id-duplicate', 'b check.leftovers', 'a check.clock']));
-    expect(codes(draftOf('a', 'b'), {})).toEqual([]);
+    expect(codes(buildDraft('a', 'b'), {})).toEqual([]);
   });
 
   test('proposes 1.34 for Kylin V10, and the newest version once cgroup v1 is allowed, both with a warning', () => {
     const kylin = { a: { kernel: '4.19.90-52.ky10.x86_64', cgroup: 'v1' } } as const;
-    const plain = draftOf('a');
+    const plain = buildDraft('a');
     const allowed = { ...plain, more: 'merge: { kubeadm: { kubelet: { failCgroupV1: false } } }' };
     const proposed = (draft: Draft) => surveyOf(draft, factsFor(draft, kylin), uid).inventory?.kubernetes;
     expect(proposed(plain)).toMatch(/^1\.34\./);
@@ -43,7 +43,7 @@ describe('a site survey', () => {
   });
 
   test('checks a host for its role', () => {
-    const draft = draftOf('a');
+    const draft = buildDraft('a');
     const small = { a: { cpus: 1 } };
     expect(codes(draft, small)).toEqual([]);
     expect(codes({ ...draft, nodes: draft.nodes.map((node) => ({ ...node, roles: 'master' })) }, small)).toEqual([
@@ -52,15 +52,15 @@ describe('a site survey', () => {
   });
 
   test('has no findings for the cluster’s own hosts, and reports those of another cluster', () => {
-    expect(codes(draftOf('a', 'b'), { a: { cluster: uid }, b: { cluster: 'another' } })).toEqual(['b check.other-cluster']);
+    expect(codes(buildDraft('a', 'b'), { a: { cluster: uid }, b: { cluster: 'another' } })).toEqual(['b check.other-cluster']);
   });
 
-  test('takes amd64 and arm64 together, and reports hosts with another architecture', () => {
-    expect(codes(draftOf('a', 'b', 'c'), { a: { arch: 'arm64' }, c: { arch: 'loongarch64' } })).toEqual(['c check.arch']);
+  test('accepts a mix of amd64 and arm64, and reports other architectures', () => {
+    expect(codes(buildDraft('a', 'b', 'c'), { a: { arch: 'arm64' }, c: { arch: 'loongarch64' } })).toEqual(['c check.arch']);
   });
 
-  test('gives an inventory that can be read back, with the newest version that all hosts can run', () => {
-    const draft = draftOf('a', 'b');
+  test('produces a parsable inventory with the newest version that all hosts can run', () => {
+    const draft = buildDraft('a', 'b');
     const { inventory, newest: found } = surveyOf(draft, factsFor(draft, { b: { cgroup: 'v1' } }), uid);
     expect(found).toMatchObject({
       version: inventory?.kubernetes,
@@ -71,8 +71,8 @@ describe('a site survey', () => {
     expect(JSON.stringify(inventory)).not.toContain(addressOf(0));
   });
 
-  test('gives no inventory if no version runs on all hosts', () => {
-    const draft = draftOf('a');
+  test('produces no inventory if no version runs on all hosts', () => {
+    const draft = buildDraft('a');
     expect(surveyOf(draft, factsFor(draft, { a: { kernel: '2.6.32' } }), uid)).toMatchObject({
       newest: { version: undefined },
       inventory: undefined,
@@ -82,7 +82,7 @@ describe('a site survey', () => {
 
   test('ignores hosts that are not in the list', () => {
     const { inventory, findings } = surveyOf(
-      draftOf('a'),
+      buildDraft('a'),
       new Map([
         ['a', factsOf('a', addressOf(0))],
         ['gone', factsOf('gone', '10.9.9.9', { firewalls: ['ufw'], kernel: '2.6.32' })],
@@ -103,7 +103,7 @@ describe('a site survey', () => {
   });
 });
 
-test('names software that is running or was left on a host', () => {
+test('detects running software and leftovers on a host', () => {
   const facts = factsOf('a', '10.0.0.1', {
     firewalls: ['ufw'],
     present: ['/run/docker.sock', '/etc/k0s'],

@@ -15,7 +15,7 @@ import { runnersOf } from '../../spec/system-verification.ts';
 
 /** What can be reported about hosts before there is a bundle, whatever else the draft contains. */
 export interface Survey {
-  /** The newest Kubernetes that all of them can run, and why it is not a newer one. */
+  /** The newest Kubernetes that all hosts can run, and why it is not a newer one. */
   readonly newest: Newest;
   /** Findings of the checks that only need facts about hosts, for the role of each host. */
   readonly findings: readonly Finding[];
@@ -27,13 +27,13 @@ export interface Survey {
 export function surveyOf(draft: Draft, facts: ReadonlyMap<string, HostFacts>, cluster: string): Survey {
   const listed = new Set(draft.nodes.map(({ name }) => name.trim()));
   const known = new Map([...facts].filter(([name]) => listed.has(name)));
-  const machine = prevailing([...known.values()]);
+  const commonArch = mostCommonArch([...known.values()]);
   const hosts = [...known].map(([name, host]) => ({ ...host, name }));
   const settings = hosts.some(({ cgroup }) => cgroup !== 'v2')
-    ? specFor(draft, releases.map(newestOf).at(-1), machine)
+    ? buildSpec(draft, releases.map(newestOf).at(-1), commonArch)
     : undefined;
   const newest = newestFor(runnersOf(settings, hosts));
-  const spec = specFor(draft, newest.version, machine);
+  const spec = buildSpec(draft, newest.version, commonArch);
   if (spec === undefined || known.size === 0) return { newest, findings: [], inventory: undefined };
   const nodes = spec.nodes.filter(({ name }) => known.has(name));
   return {
@@ -43,19 +43,22 @@ export function surveyOf(draft: Draft, facts: ReadonlyMap<string, HostFacts>, cl
   };
 }
 
-/** The spec from the present input, with the newest version that all hosts can run; if there is none, with the oldest version. */
-function specFor(draft: Draft, version: string | undefined, machine: Arch | undefined): ClusterSpec | undefined {
+/** Builds a spec from the draft with the newest version that all hosts can run, or with the oldest version if there is none. */
+function buildSpec(draft: Draft, version: string | undefined, commonArch: Arch | undefined): ClusterSpec | undefined {
   const { document } = documentOf(draft);
   return validSpec({
-    ...(machine && { arch: machine }),
+    ...(commonArch && { arch: commonArch }),
     ...document,
     kubernetes: { version: version ?? releases.map(newestOf)[0] ?? '' },
   });
 }
 
 /** The most frequent architecture of the hosts. */
-function prevailing(hosts: readonly HostFacts[]): Arch | undefined {
-  const counted = arch.options.map((one) => ({ one, hosts: hosts.filter((host) => host.arch === one).length }));
-  const [most] = counted.sort((a, b) => b.hosts - a.hosts);
-  return most !== undefined && most.hosts > 0 ? most.one : undefined;
+function mostCommonArch(hosts: readonly HostFacts[]): Arch | undefined {
+  const counted = arch.options.map((architecture) => ({
+    one: architecture,
+    hosts: hosts.filter((host) => host.arch === architecture).length,
+  }));
+  const [top] = counted.sort((a, b) => b.hosts - a.hosts);
+  return top !== undefined && top.hosts > 0 ? top.one : undefined;
 }

@@ -4,15 +4,15 @@ import type { NodeDraft } from '../../spec/draft/draft.ts';
 import type { Language } from '../../model/language.ts';
 import type { Occupant } from './host.ts';
 
-interface SurveyWords {
+interface SurveyMessages {
   readonly title: (site: string) => string;
   readonly summary: string;
   readonly item: string;
   readonly value: string;
   readonly site: string;
-  readonly looked: string;
+  readonly checkedAt: string;
   readonly hosts: string;
-  readonly hostsSeen: (known: number, all: number) => string;
+  readonly hostsChecked: (known: number, all: number) => string;
   readonly kubernetes: string;
   readonly noVersion: string;
   readonly whyNot: (minor: string) => string;
@@ -23,12 +23,12 @@ interface SurveyWords {
   readonly roles: Readonly<Record<NodeDraft['roles'], string>>;
   readonly disk: (path: string, type: string, freeGb: number, sizeGb: number) => string;
   readonly occupant: (occupant: Occupant) => string;
-  readonly notSeen: string;
+  readonly notChecked: string;
   readonly findings: string;
   readonly severity: string;
   readonly severities: Readonly<Record<Severity, string>>;
   readonly host: string;
-  readonly everywhere: string;
+  readonly allHosts: string;
   readonly what: string;
   readonly foundThere: string;
   readonly expected: string;
@@ -39,21 +39,21 @@ interface SurveyWords {
 const gigabytes = (bytes: number): string => `${(bytes / 1e9).toFixed(1)} GB`;
 
 /** The texts of survey documents, and of the screen where they are the same. */
-export const surveyWords: Readonly<Record<Language, SurveyWords>> = {
+export const surveyWords: Readonly<Record<Language, SurveyMessages>> = {
   en: {
     title: (site) => `Survey of ${site}`,
     summary: 'Summary',
     item: 'Item',
     value: 'Value',
     site: 'Site',
-    looked: 'Checked at (UTC)',
+    checkedAt: 'Checked at (UTC)',
     hosts: 'Hosts',
-    hostsSeen: (known, all) => `${known} of ${all} were checked`,
+    hostsChecked: (known, all) => `${known} of ${all} were checked`,
     kubernetes: 'Newest Kubernetes that all hosts support',
     noVersion: 'no known version',
     whyNot: (minor) => `Why not ${minor}`,
-    limit: ({ host, of, found, needs }) =>
-      of === 'kernel'
+    limit: ({ host, of: property, found, needs }) =>
+      property === 'kernel'
         ? `${host} has kernel ${found}, it needs ${needs} or newer`
         : `${host} has cgroup ${found}, it needs ${needs} or the setting merge.kubeadm.kubelet.failCgroupV1: false`,
     nothingChanged: 'Changed on the hosts',
@@ -64,28 +64,28 @@ export const surveyWords: Readonly<Record<Language, SurveyWords>> = {
     ],
     roles: { master: 'master', worker: 'worker', both: 'master, worker' },
     disk: (path, type, free, size) => `${path} (${type}): ${free} of ${size} GB free`,
-    occupant: (one) => {
-      switch (one.what) {
+    occupant: (conflict) => {
+      switch (conflict.what) {
         case 'firewall':
-          return `firewall: ${one.name}`;
+          return `firewall: ${conflict.name}`;
         case 'runtime':
-          return `${one.name} runs`;
+          return `${conflict.name} runs`;
         case 'selinux':
-          return `SELinux ${one.mode}`;
+          return `SELinux ${conflict.mode}`;
         case 'swap':
-          return `swap: ${gigabytes(one.bytes)}`;
+          return `swap: ${gigabytes(conflict.bytes)}`;
         case 'cluster':
           return 'node of another cluster';
         case 'leftovers':
-          return `remains of another cluster: ${one.paths.join(', ')}`;
+          return `remains of another cluster: ${conflict.paths.join(', ')}`;
       }
     },
-    notSeen: 'not checked',
+    notChecked: 'not checked',
     findings: 'Findings',
     severity: 'Severity',
     severities: { blocker: 'blocker', warning: 'warning' },
     host: 'Host',
-    everywhere: 'all of them',
+    allHosts: 'all of them',
     what: 'What',
     foundThere: 'Found',
     expected: 'Expected',
@@ -98,14 +98,14 @@ export const surveyWords: Readonly<Record<Language, SurveyWords>> = {
     item: '项目',
     value: '值',
     site: '现场',
-    looked: '勘察时间（UTC）',
+    checkedAt: '勘察时间（UTC）',
     hosts: '主机',
-    hostsSeen: (known, all) => `共 ${all} 台，已勘察 ${known} 台`,
+    hostsChecked: (known, all) => `共 ${all} 台，已勘察 ${known} 台`,
     kubernetes: '所有主机都能运行的最新 Kubernetes 版本',
     noVersion: '没有已知的版本',
     whyNot: (minor) => `不能使用 ${minor} 的原因`,
-    limit: ({ host, of, found, needs }) =>
-      of === 'kernel'
+    limit: ({ host, of: property, found, needs }) =>
+      property === 'kernel'
         ? `${host} 的内核为 ${found}，要求 ${needs} 或更新`
         : `${host} 使用 cgroup ${found}，要求 ${needs}，或设置 merge.kubeadm.kubelet.failCgroupV1: false`,
     nothingChanged: '对主机的更改',
@@ -116,28 +116,28 @@ export const surveyWords: Readonly<Record<Language, SurveyWords>> = {
     ],
     roles: { master: 'master', worker: 'worker', both: 'master, worker' },
     disk: (path, type, free, size) => `${path}（${type}）：可用 ${free} / ${size} GB`,
-    occupant: (one) => {
-      switch (one.what) {
+    occupant: (conflict) => {
+      switch (conflict.what) {
         case 'firewall':
-          return `防火墙：${one.name}`;
+          return `防火墙：${conflict.name}`;
         case 'runtime':
-          return `${one.name} 正在运行`;
+          return `${conflict.name} 正在运行`;
         case 'selinux':
-          return `SELinux ${one.mode}`;
+          return `SELinux ${conflict.mode}`;
         case 'swap':
-          return `swap：${gigabytes(one.bytes)}`;
+          return `swap：${gigabytes(conflict.bytes)}`;
         case 'cluster':
           return '属于另一个集群的节点';
         case 'leftovers':
-          return `另一个集群的残留：${one.paths.join('、')}`;
+          return `另一个集群的残留：${conflict.paths.join('、')}`;
       }
     },
-    notSeen: '尚未勘察',
+    notChecked: '尚未勘察',
     findings: '检查结果',
     severity: '级别',
     severities: { blocker: '阻断', warning: '警告' },
     host: '主机',
-    everywhere: '全部主机',
+    allHosts: '全部主机',
     what: '问题',
     foundThere: '实际',
     expected: '期望',

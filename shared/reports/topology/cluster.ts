@@ -3,7 +3,7 @@ import { type ClusterStatus, endpointHostsIn, type MemberStatus } from '../../cl
 import { declarationOfHost } from '../../spec/endpoint-hosts.ts';
 import type { ExtraHosts } from '../../components/endpoint/extra-hosts.ts';
 
-/** `planned`: nothing is known or wrong yet. `busy`: something is being done on it. */
+/** `planned`: not deployed yet. `busy`: a step is running on the host. */
 export type DrawnState = 'good' | 'busy' | 'bad' | 'unknown' | 'planned';
 
 export interface DrawnNode {
@@ -11,13 +11,13 @@ export interface DrawnNode {
   readonly address: string;
   readonly master: boolean;
   readonly state: DrawnState;
-  /** What it is besides a node: it leads etcd, or holds the cluster's address. */
+  /** Its extra roles: etcd leader (`leads`) and VIP holder (`holds`). */
   readonly also?: readonly ('leads' | 'holds')[];
 }
 
 /** What a drawing of a cluster shows. */
 export interface DrawnCluster {
-  /** Where the API is reached; empty if that is not decided. */
+  /** The API endpoint; empty if it is not set yet. */
   readonly endpoint: string;
   readonly nodes: readonly DrawnNode[];
   /** The endpoint's own hosts. */
@@ -35,9 +35,9 @@ export const drawnEndpointHost = ({ words }: ExtraHosts, address: string, state:
 });
 
 /**
- * A cluster as its hosts last showed it. A host is only good if everything on it is. Before the cluster is finished, no host is good
- * or bad.
- * @param endpoint where the API is reached
+ * Builds the drawing's model from a cluster's status. A host is `good` only if everything on it is healthy. Until the deployment
+ * has finished, no host is `good` or `bad`.
+ * @param endpoint the API endpoint
  */
 export function drawnStatus(status: ClusterStatus, endpoint: string): DrawnCluster {
   const { state, hosts, nodes, etcd, apiServers, vip } = status;
@@ -46,18 +46,18 @@ export function drawnStatus(status: ClusterStatus, endpoint: string): DrawnClust
   const ready = new Map(nodes?.map((node) => [node.name, node.ready]));
   const faults = faultsByHost(status);
   const isUnfinished = state.kind === 'absent' || state.kind === 'begun';
-  const stateOf = (isReached: boolean, isGood: boolean): DrawnState =>
+  const toDrawnState = (isReached: boolean, isGood: boolean): DrawnState =>
     !isReached ? 'unknown' : isUnfinished ? 'planned' : isGood ? 'good' : 'bad';
-  const holding = (host: string): 'holds'[] => (vip?.holders.includes(host) ? ['holds'] : []);
+  const vipRole = (host: string): 'holds'[] => (vip?.holders.includes(host) ? ['holds'] : []);
   return {
     endpoint,
     endpointHosts: endpointHostsIn(status).map(({ host, address, state: forwarding, pool }) => ({
       ...drawnEndpointHost(
         declarationOfHost(host),
         address,
-        stateOf(forwarding !== 'unknown', pool.length === apiServers.length),
+        toDrawnState(forwarding !== 'unknown', pool.length === apiServers.length),
       ),
-      also: holding(host),
+      also: vipRole(host),
     })),
     nodes: hosts.map(({ name, address, nodeAddress = address, reached, belongs }): DrawnNode => {
       const member = members.get(name);
@@ -71,11 +71,11 @@ export function drawnStatus(status: ClusterStatus, endpoint: string): DrawnClust
         name,
         address: nodeAddress,
         master: apis.has(name),
-        state: stateOf(reached, isGood),
-        also: [...(leads(member) ? (['leads'] as const) : []), ...holding(name)],
+        state: toDrawnState(reached, isGood),
+        also: [...(isLeader(member) ? (['leads'] as const) : []), ...vipRole(name)],
       };
     }),
   };
 }
 
-const leads = (member: MemberStatus | undefined): boolean => member !== undefined && 'leads' in member && member.leads;
+const isLeader = (member: MemberStatus | undefined): boolean => member !== undefined && 'leads' in member && member.leads;

@@ -5,7 +5,7 @@ import { defaultNetworks } from '../../spec/cluster-spec.ts';
 import { type DrawnCluster, drawnEndpointHost, type DrawnState } from './cluster.ts';
 import { declarationFor } from '../../spec/endpoint-hosts.ts';
 
-/** A cluster as it is planned. @param stateOf the state of a node, by its name */
+/** Builds the drawing's model from a draft. @param stateOf returns the state of a node by its name */
 export function drawnDraft(draft: Draft, stateOf: (name: string) => DrawnState): DrawnCluster {
   const { nodes, endpoint, network } = draft;
   const address = endpointAddress(draft);

@@ -10,13 +10,13 @@ import { svgText } from './svg.ts';
 
 const nodes = (count: number, state: DrawnState = 'good'): DrawnNode[] =>
   Array.from({ length: count }, (_, i) => ({ name: `n${i}`, address: `10.0.0.${i}`, master: i < 3, state }));
-const drawn = (all: readonly DrawnNode[], endpoint = '10.0.0.5:6443') =>
+const render = (all: readonly DrawnNode[], endpoint = '10.0.0.5:6443') =>
   svgText(drawingOf({ endpoint, nodes: all, pods: '10.244.0.0/16' }, 'en'));
 
-test('a drawing shows the address, every node, and who has the address and leads etcd', () => {
+test('draws the endpoint, every node, the VIP holder and the etcd leader', () => {
   const [first, ...others] = nodes(5);
   if (first === undefined) throw new Error('there is one');
-  const text = drawn([{ ...first, also: ['leads', 'holds'] }, ...others]);
+  const text = render([{ ...first, also: ['leads', 'holds'] }, ...others]);
   for (const part of ['10.0.0.5:6443', '10.244.0.0/16', ...others.map(({ name }) => `>${name}<`)]) expect(text).toContain(part);
   expect(text).toContain('etcd leader, VIP');
   expect(text).toContain('<title>3 masters and 2 workers; the API is reached at 10.0.0.5:6443</title>');
@@ -42,17 +42,17 @@ test('with LVS, the API is reached through the director that has the VIP, and ea
   expect(text.match(/wire held/g)).toHaveLength(4);
 });
 
-test('of a large cluster those nodes are drawn that somebody must look at', () => {
+test('draws the unhealthy nodes of a large cluster in preference to healthy ones', () => {
   const all = nodes(60).map((node) => (node.name === 'n59' ? { ...node, state: 'bad' as const } : node));
-  expect(drawn(all)).toContain('>n59<');
-  expect(drawn(all)).toContain('and 44 more');
-  expect(drawn(all)).not.toContain('>n58<');
+  expect(render(all)).toContain('>n59<');
+  expect(render(all)).toContain('and 44 more');
+  expect(render(all)).not.toContain('>n58<');
 });
 
-test('no name can add anything to the drawing', () => {
+test('escapes names, so that they cannot inject markup', () => {
   fc.assert(
     fc.property(fc.string(), fc.constantFrom('<script>', '"', "'", '&', '</text>'), (name, evil) => {
-      const text = drawn([{ name: `${evil}${name}`, address: evil, master: true, state: 'good' }], evil);
+      const text = render([{ name: `${evil}${name}`, address: evil, master: true, state: 'good' }], evil);
       const tags = text.replace(/<\/?(?:svg|g|rect|line|text|title)(?: [\w:-]+="[^"<>]*")*>/g, '');
       expect(tags).not.toMatch(/[<>]/);
     }),

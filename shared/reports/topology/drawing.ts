@@ -5,8 +5,8 @@ import { topologyWords } from './words.ts';
 
 const box = { width: 128, height: 58, gap: 14 };
 const perRow = 7;
-/** The most masters, and the most workers, that are drawn. */
-const most = 14;
+/** The maximum number of masters, and of workers, to draw. */
+const maxBoxes = 14;
 const margin = 12;
 const width = perRow * (box.width + box.gap) - box.gap + 2 * margin;
 const middle = width / 2;
@@ -14,7 +14,7 @@ const address = { top: 32, width: 220, height: 30 };
 /** Where the first row of hosts begins. */
 const hostsTop = 96;
 
-/** Colours on paper. In the interface the style sheet has its own for the same classes. */
+/** The colours for documents. In the UI, the style sheet overrides them by class. */
 export const ink = { text: '#17212c', quiet: '#556372', line: '#8a97a6', accent: '#0f5d78' } as const;
 const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]>> = {
   good: ['#ffffff', '#1c7445'],
@@ -25,24 +25,24 @@ const fills: Readonly<Record<DrawnState, readonly [fill: string, stroke: string]
 };
 export const fonts = "Inter, 'Segoe UI', 'PingFang SC', 'Microsoft YaHei', 'Noto Sans CJK SC', sans-serif";
 
-/** A drawing of a cluster with its state: who asks, the address, the endpoint's hosts, the masters, the workers, and the networks. */
+/** Draws a cluster with its state: clients, the endpoint and its hosts, masters, workers and networks. */
 export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
-  const words = topologyWords[language];
+  const msg = topologyWords[language];
   const { endpoint, pods, services, endpointHosts = [] } = cluster;
   const [masters, workers] = [cluster.nodes.filter(({ master }) => master), cluster.nodes.filter(({ master }) => !master)];
-  const mastersTop = hostsTop + (endpointHosts.length === 0 ? 0 : heightOf(endpointHosts.length) + 26);
-  const workersTop = mastersTop + heightOf(masters.length) + 22;
-  const bottom = workersTop + heightOf(workers.length);
+  const mastersTop = hostsTop + (endpointHosts.length === 0 ? 0 : rowsHeight(endpointHosts.length) + 26);
+  const workersTop = mastersTop + rowsHeight(masters.length) + 22;
+  const bottom = workersTop + rowsHeight(workers.length);
   const networks = [
-    ...(pods === undefined ? [] : [`${words.pods} ${pods}`]),
-    ...(services === undefined ? [] : [`${words.services} ${services}`]),
+    ...(pods === undefined ? [] : [`${msg.pods} ${pods}`]),
+    ...(services === undefined ? [] : [`${msg.services} ${services}`]),
   ].join('   ·   ');
-  const [drawnMasters, drawnWorkers] = [placed(masters, mastersTop), placed(workers, workersTop)];
-  const drawnEndpointHosts = placed(endpointHosts, hostsTop);
-  const firstRow = (places: readonly Place[]): Place[] => places.filter(({ y }) => y === places[0]?.y);
+  const [drawnMasters, drawnWorkers] = [layOutNodes(masters, mastersTop), layOutNodes(workers, workersTop)];
+  const drawnEndpointHosts = layOutNodes(endpointHosts, hostsTop);
+  const firstRow = (places: readonly PlacedBox[]): PlacedBox[] => places.filter(({ y }) => y === places[0]?.y);
   const toMasters = drawnEndpointHosts.flatMap((host) =>
     firstRow(drawnMasters).map(({ x, y }) =>
-      wire(host.x + box.width / 2, host.y + box.height, x + box.width / 2, y, holds(host)),
+      wire(host.x + box.width / 2, host.y + box.height, x + box.width / 2, y, holdsVip(host)),
     ),
   );
   return svg(
@@ -55,7 +55,7 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
       'font-family': fonts,
       'font-size': 12,
     },
-    svg('title', {}, words.title(masters.length, workers.length, endpoint)),
+    svg('title', {}, msg.title(masters.length, workers.length, endpoint)),
     svg('rect', {
       class: 'net',
       x: 1,
@@ -68,10 +68,10 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
       'stroke-dasharray': '5 4',
     }),
     ...(networks === '' ? [] : [label(margin, bottom + 24, networks)]),
-    label(middle, 16, words.clients, 'middle'),
+    label(middle, 16, msg.clients, 'middle'),
     wire(middle, 22, middle, address.top),
     ...firstRow([...drawnEndpointHosts, ...drawnMasters]).map((place) =>
-      wire(middle, address.top + address.height, place.x + box.width / 2, place.y, holds(place)),
+      wire(middle, address.top + address.height, place.x + box.width / 2, place.y, holdsVip(place)),
     ),
     ...toMasters,
     svg(
@@ -89,31 +89,31 @@ export function drawingOf(cluster: DrawnCluster, language: Language): Svg {
       svg(
         'text',
         { x: middle, y: address.top + 20, 'text-anchor': 'middle', 'font-weight': 600, fill: ink.accent },
-        endpoint === '' ? words.noAddress : endpoint,
+        endpoint === '' ? msg.noAddress : endpoint,
       ),
     ),
-    ...[...drawnEndpointHosts, ...drawnMasters, ...drawnWorkers].map((place) => drawnNode(place, language)),
+    ...[...drawnEndpointHosts, ...drawnMasters, ...drawnWorkers].map((place) => drawNode(place, language)),
   );
 }
 
-interface Place {
-  /** Undefined for the box that stands for all others. */
+interface PlacedBox {
+  /** Undefined for the box that summarises the omitted nodes. */
   readonly node: DrawnNode | undefined;
   readonly others: number;
   readonly x: number;
   readonly y: number;
 }
 
-const holds = ({ node }: Place): boolean => node?.also?.includes('holds') === true;
+const holdsVip = ({ node }: PlacedBox): boolean => node?.also?.includes('holds') === true;
 
-const heightOf = (nodes: number): number => Math.ceil(Math.min(nodes, most) / perRow) * (box.height + box.gap);
+const rowsHeight = (nodes: number): number => Math.ceil(Math.min(nodes, maxBoxes) / perRow) * (box.height + box.gap);
 
-/** Where nodes are drawn. If there are too many, those that somebody must look at are among the drawn ones. */
-function placed(nodes: readonly DrawnNode[], top: number): Place[] {
+/** Lays out the nodes. If there are too many, those that need attention come first. */
+function layOutNodes(nodes: readonly DrawnNode[], top: number): PlacedBox[] {
   const isFine = ({ state }: DrawnNode) => state === 'good' || state === 'planned';
-  const isCut = nodes.length > most;
-  const first = isCut ? [...nodes.filter((node) => !isFine(node)), ...nodes.filter(isFine)].slice(0, most - 1) : nodes;
-  const boxes: readonly (DrawnNode | undefined)[] = isCut ? [...first, undefined] : first;
+  const isTruncated = nodes.length > maxBoxes;
+  const first = isTruncated ? [...nodes.filter((node) => !isFine(node)), ...nodes.filter(isFine)].slice(0, maxBoxes - 1) : nodes;
+  const boxes: readonly (DrawnNode | undefined)[] = isTruncated ? [...first, undefined] : first;
   return boxes.map((node, i) => {
     const row = Math.floor(i / perRow);
     const inRow = Math.min(perRow, boxes.length - row * perRow);
@@ -128,35 +128,35 @@ function placed(nodes: readonly DrawnNode[], top: number): Place[] {
   });
 }
 
-function drawnNode({ node, others, x, y }: Place, language: Language): Svg {
-  const words = topologyWords[language];
+function drawNode({ node, others, x, y }: PlacedBox, language: Language): Svg {
+  const msg = topologyWords[language];
   const state = node?.state ?? 'planned';
   const [fill, stroke] = fills[state];
   const { also = [] } = node ?? {};
-  const said = also.length > 0 ? also.map((one) => words[one]).join(', ') : words.states[state];
+  const caption = also.length > 0 ? also.map((one) => msg[one]).join(', ') : msg.states[state];
   const frame = { x, y, width: box.width, height: box.height, rx: 5, fill, stroke, 'stroke-width': node?.master ? 1.5 : 1 };
-  const line = (dy: number, kind: string, text: string, more: Svg['attributes'] = {}) =>
-    svg('text', { class: kind, x: x + 10, y: y + dy, fill: ink.quiet, ...more }, text);
+  const line = (dy: number, kind: string, text: string, attributes: Svg['attributes'] = {}) =>
+    svg('text', { class: kind, x: x + 10, y: y + dy, fill: ink.quiet, ...attributes }, text);
   return svg(
     'g',
     { class: `node ${node?.master ? 'master' : 'worker'} ${state}` },
     svg('rect', frame),
     ...(node === undefined
-      ? [line(34, 'name', words.others(others))]
+      ? [line(34, 'name', msg.others(others))]
       : [
-          line(19, 'name', short(node.name, 16), { fill: ink.text, 'font-weight': 600 }),
-          line(35, 'address', short(node.address, 19), { 'font-size': 11 }),
-          ...(said === '' ? [] : [line(50, 'said', said, { 'font-size': 11 })]),
+          line(19, 'name', truncate(node.name, 16), { fill: ink.text, 'font-weight': 600 }),
+          line(35, 'address', truncate(node.address, 19), { 'font-size': 11 }),
+          ...(caption === '' ? [] : [line(50, 'said', caption, { 'font-size': 11 })]),
           svg(
             'title',
             {},
-            [node.name, node.address, words.states[state], ...also.map((one) => words[one])].filter(Boolean).join(' · '),
+            [node.name, node.address, msg.states[state], ...also.map((one) => msg[one])].filter(Boolean).join(' · '),
           ),
         ]),
   );
 }
 
-const short = (text: string, length: number): string => (text.length > length ? `${text.slice(0, length - 1)}…` : text);
+const truncate = (text: string, length: number): string => (text.length > length ? `${text.slice(0, length - 1)}…` : text);
 
 const label = (x: number, y: number, text: string, anchor = 'start'): Svg =>
   svg('text', { class: 'label', x, y, 'text-anchor': anchor, fill: ink.quiet }, text);

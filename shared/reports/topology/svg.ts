@@ -13,12 +13,12 @@ export const svg = (tag: Tag, attributes: Svg['attributes'], ...children: Svg['c
   children,
 });
 
-/** Text that is only text in XML and HTML, also inside quotes. */
+/** Escapes text for XML and HTML, including attribute values. */
 export const escaped = (text: string): string => text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 
 /** A drawing as SVG, for a file or inside of HTML. */
 export function svgText({ tag, attributes, children }: Svg): string {
-  const given = Object.entries(attributes).map(([name, value]) => ` ${name}="${escaped(String(value))}"`);
-  const inside = children.map((child) => (typeof child === 'string' ? escaped(child) : svgText(child)));
-  return `<${tag}${given.join('')}>${inside.join('')}</${tag}>`;
+  const attributeTexts = Object.entries(attributes).map(([name, value]) => ` ${name}="${escaped(String(value))}"`);
+  const childTexts = children.map((child) => (typeof child === 'string' ? escaped(child) : svgText(child)));
+  return `<${tag}${attributeTexts.join('')}>${childTexts.join('')}</${tag}>`;
 }

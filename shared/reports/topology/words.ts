@@ -1,7 +1,7 @@
 import type { Language } from '../../model/language.ts';
 import type { DrawnState } from './cluster.ts';
 
-interface Words {
+interface TopologyMessages {
   readonly title: (masters: number, workers: number, endpoint: string) => string;
   readonly clients: string;
   readonly noAddress: string;
@@ -13,7 +13,7 @@ interface Words {
   readonly holds: string;
 }
 
-export const topologyWords: Readonly<Record<Language, Words>> = {
+export const topologyWords: Readonly<Record<Language, TopologyMessages>> = {
   en: {
     title: (masters, workers, endpoint) =>
       `${masters} ${masters === 1 ? 'master' : 'masters'} and ${workers} ${workers === 1 ? 'worker' : 'workers'}; the API is reached at ${endpoint === '' ? 'an address that is not set yet' : endpoint}`,
