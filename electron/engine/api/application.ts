@@ -7,8 +7,8 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { reasonOf } from '../util/durable-file.ts';
 import type { EngineState } from './engine-state.ts';
 
-/** The largest number of entries of a directory that is listed. */
-const mostEntries = 5000;
+/** The maximum number of directory entries that are listed. */
+const maxEntries = 5000;
 
 export const applicationCalls = ({
   host,
@@ -23,12 +23,12 @@ export const applicationCalls = ({
   },
   'application.folder': async ({ path }, signal) => {
     const isWindows = process.platform === 'win32';
-    if (isWindows && path === allDrives) return { path, entries: await drives() };
-    // the dialog makes `/E:` of the drive's name
+    if (isWindows && path === allDrives) return { path, entries: await listDrives() };
+    // the dialog turns a drive's name into `/E:`
     const folder = resolve((path ?? homedir()).replace(/^\/([A-Z]:)$/, '$1\\'));
     try {
       const parent = dirname(folder) === folder ? (isWindows ? allDrives : undefined) : dirname(folder);
-      return { path: folder, ...(parent !== undefined && { parent }), entries: await entriesOf(folder, signal) };
+      return { path: folder, ...(parent !== undefined && { parent }), entries: await listEntries(folder, signal) };
     } catch (error) {
       signal.throwIfAborted();
       throw new ProblemError(problem('engine.folder-unreadable', { path: folder, reason: reasonOf(error) }));
@@ -36,10 +36,10 @@ export const applicationCalls = ({
   },
 });
 
-/** Above the drives of Windows, which have no directory in common. */
+/** A virtual root above the Windows drives, which have no common parent. */
 const allDrives = '/';
 
-const drives = async (): Promise<FolderEntry[]> => {
+const listDrives = async (): Promise<FolderEntry[]> => {
   const letters = Array.from({ length: 26 }, (_, i) => String.fromCharCode(65 + i));
   const found = letters.map((letter) =>
     readdir(`${letter}:\\`).then(
@@ -51,30 +51,30 @@ const drives = async (): Promise<FolderEntry[]> => {
 };
 
 /** Directories first, then by name; unreadable entries are left out. */
-async function entriesOf(folder: string, signal: AbortSignal): Promise<FolderEntry[]> {
-  const names = (await readdir(folder)).slice(0, mostEntries);
+async function listEntries(folder: string, signal: AbortSignal): Promise<FolderEntry[]> {
+  const names = (await readdir(folder)).slice(0, maxEntries);
   const entries: FolderEntry[] = [];
   for (const name of names) {
     signal.throwIfAborted();
-    const entry = await entryOf(folder, name);
+    const entry = await readEntry(folder, name);
     if (entry) entries.push(entry);
   }
   const isFile = ({ kind }: FolderEntry) => Number(kind === 'file');
   return entries.sort((a, b) => isFile(a) - isFile(b) || a.name.localeCompare(b.name));
 }
 
-async function entryOf(folder: string, name: string): Promise<FolderEntry | undefined> {
+async function readEntry(folder: string, name: string): Promise<FolderEntry | undefined> {
   const path = join(folder, name);
   const found = await stat(path).catch(() => undefined);
   if (!found || !(found.isDirectory() || found.isFile())) return undefined;
-  const kind = found.isDirectory() ? await kindOf(path) : isBundleFile(name) ? 'bundle' : 'file';
+  const kind = found.isDirectory() ? await classifyFolder(path) : isBundleFile(name) ? 'bundle' : 'file';
   return { name, kind, size: found.isFile() ? found.size : 0, modified: Math.round(found.mtimeMs) };
 }
 
-/** A bundle in one file, or the first part of one. Only the name is checked; opening it shows whether it is one. */
+/** Whether a name is that of a bundle file or of its first part. The content is validated only when it is opened. */
 const isBundleFile = (name: string): boolean => /\.barque(\.001)?$/.test(name);
 
-async function kindOf(folder: string): Promise<FolderEntry['kind']> {
+async function classifyFolder(folder: string): Promise<FolderEntry['kind']> {
   if (await isFile(join(folder, 'barque.json'))) return 'bundle';
   return (await isFile(join(folder, 'cluster.json'))) ? 'workspace' : 'folder';
 }

@@ -5,7 +5,7 @@ import type { Workspace } from '../workspace/workspace.ts';
 import type { EngineState } from './engine-state.ts';
 import type { LiveRequest } from './live-run.ts';
 
-/** Starts a run for the window, and does not wait for its end. */
+/** Starts a run for the UI, without waiting for it to end. */
 export async function beginRun(
   {
     practiceHosts,
@@ -16,7 +16,7 @@ export async function beginRun(
   }: Pick<EngineState, 'practiceHosts' | 'previews' | 'runs' | 'questions' | 'file'>,
   workspace: Workspace,
   request: NewRequest,
-  more: Pick<LiveRequest, 'timeoutFactor' | 'beforeStart' | 'afterSuccess'> = {},
+  options: Pick<LiveRequest, 'timeoutFactor' | 'beforeStart' | 'afterSuccess'> = {},
 ): Promise<{ run: string }> {
   const spec = await admitSpec(specIn(request.spec), workspace);
   // a run without its secrets would fail at once
@@ -25,6 +25,6 @@ export async function beginRun(
   const speed = await practiceHosts.speedOf(workspace);
   const { language } = await file.settings();
   await previews.get(workspace.dir);
-  const { run } = await runs.begin({ workspace, spec, order: request, inProcess, speed, language, ...more }, questions);
+  const { run } = await runs.begin({ workspace, spec, order: request, inProcess, speed, language, ...options }, questions);
   return { run };
 }

@@ -17,14 +17,14 @@ vi.mock(import('../../../shared/catalog/keepalived-image.ts'), async (original) 
 
 let dir: string;
 let server: TestServer;
-let order: BundleRequest;
+let request: BundleRequest;
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-maker-'));
   vi.stubEnv('XDG_CACHE_HOME', join(dir, 'cache'));
   vi.stubEnv('LOCALAPPDATA', join(dir, 'cache'));
   server = await startServer();
   await publishAll(server, '1.34.4');
-  order = {
+  request = {
     ...{
       kubernetes: '1.34.4',
       network: 'flannel',
@@ -46,101 +46,104 @@ afterEach(async () => {
   await rm(dir, { recursive: true });
 });
 
-const codeOf = (work: Promise<unknown>) =>
+const problemCode = (work: Promise<unknown>) =>
   work.then(
     () => 'nothing',
     (error: unknown) => (error instanceof ProblemError ? error.problems[0].code : error),
   );
-/** Every state until the build ends. */
-const watched = (maker: BundleBuilder): Promise<BuildProgress[]> =>
+/** Collects every progress state until the build ends. */
+const collectStates = (builder: BundleBuilder): Promise<BuildProgress[]> =>
   new Promise((resolve) => {
-    const seen: BuildProgress[] = [];
-    const leave = maker.watch((now) => {
-      seen.push(now);
-      if (now.state === 'going-on') return;
-      leave();
-      resolve(seen);
+    const history: BuildProgress[] = [];
+    const unsubscribe = builder.watch((progress) => {
+      history.push(progress);
+      if (progress.state === 'going-on') return;
+      unsubscribe();
+      resolve(history);
     });
   });
 
-it('opens the finished order that a release stored as version 1', async () => {
-  const built = { files: [order.out], parts: 31, fetched: 1, present: 2 };
-  const stored = { schema: 'barque-making/v1', order, end: { state: 'finished', built, problems: [] } };
+it('reads a finished build that an earlier release stored with schema v1', async () => {
+  const built = { files: [request.out], parts: 31, fetched: 1, present: 2 };
+  const stored = { schema: 'barque-making/v1', order: request, end: { state: 'finished', built, problems: [] } };
   await writeFile(join(dir, 'package-order.json'), JSON.stringify(stored), { mode: 0o600 });
-  expect(await new BundleBuilder(dir).latest()).toMatchObject({ state: 'finished', order, built });
+  expect(await new BundleBuilder(dir).latest()).toMatchObject({ state: 'finished', order: request, built });
 });
 
 describe('building a bundle', () => {
   it('uses the mirrors of BARQUE_MIRRORS, as the command line does', async () => {
     vi.stubEnv('BARQUE_MIRRORS', 'no-rule');
-    const maker = new BundleBuilder(join(dir, 'config'));
-    expect(await codeOf(maker.start(order))).toBe('build.mirror-invalid');
-    await maker.cancel();
+    const builder = new BundleBuilder(join(dir, 'config'));
+    expect(await problemCode(builder.start(request))).toBe('build.mirror-invalid');
+    await builder.cancel();
   });
 
-  it('goes through all stages, signs, reads the file back, and remembers the order', async () => {
+  it('runs all stages, signs and verifies the bundle, and stores the request', async () => {
     const { publicKey, files } = await makeKeys(join(dir, 'ours'));
-    const maker = new BundleBuilder(join(dir, 'config'));
-    const seen = watched(maker);
-    await maker.start({ ...order, key: files[0] ?? '' });
-    const states = await seen;
+    const builder = new BundleBuilder(join(dir, 'config'));
+    const history = collectStates(builder);
+    await builder.start({ ...request, key: files[0] ?? '' });
+    const states = await history;
     expect([...new Set(states.map(({ stage }) => stage))]).toEqual(['resolve', 'fetch', 'write', 'verify', undefined]);
-    expect(states.at(-1)).toMatchObject({ state: 'finished', built: { files: [order.out], signer: publicKey } });
-    const bundle = await openBundle(order.out, new AbortController().signal);
+    expect(states.at(-1)).toMatchObject({ state: 'finished', built: { files: [request.out], signer: publicKey } });
+    const bundle = await openBundle(request.out, new AbortController().signal);
     await bundle.close();
     expect(bundle.signers).toEqual([publicKey]);
-    expect(await new BundleBuilder(join(dir, 'config')).latest()).toMatchObject({ state: 'finished', order: { out: order.out } });
+    expect(await new BundleBuilder(join(dir, 'config')).latest()).toMatchObject({
+      state: 'finished',
+      order: { out: request.out },
+    });
   });
 
-  it('is possible for one bundle at a time', async () => {
-    const maker = new BundleBuilder(join(dir, 'config'));
-    const seen = watched(maker);
-    await maker.start(order);
-    expect(await codeOf(maker.start({ ...order, out: join(dir, 'other') }))).toBe('build.going-on');
-    expect((await seen).at(-1)?.state).toBe('finished');
+  it('refuses a second build while one is running', async () => {
+    const builder = new BundleBuilder(join(dir, 'config'));
+    const history = collectStates(builder);
+    await builder.start(request);
+    expect(await problemCode(builder.start({ ...request, out: join(dir, 'other') }))).toBe('build.going-on');
+    expect((await history).at(-1)?.state).toBe('finished');
   });
 
-  it('can be cancelled, and continues with finished downloads', async () => {
-    const maker = new BundleBuilder(join(dir, 'config'));
-    server.handler = (request) => request.url?.endsWith('/kubelet') ?? false;
-    const seen = watched(maker);
-    await maker.start(order);
+  it('can be cancelled, and reuses finished downloads when restarted', async () => {
+    const builder = new BundleBuilder(join(dir, 'config'));
+    server.handler = ({ url }) => url?.endsWith('/kubelet') ?? false;
+    const history = collectStates(builder);
+    await builder.start(request);
     await vi.waitFor(() => expect(server.asked.some((one) => one.endsWith('/kubelet'))).toBe(true), { timeout: 20_000 });
-    await maker.cancel();
-    expect((await seen).at(-1)).toMatchObject({ state: 'cancelled', order });
+    await builder.cancel();
+    expect((await history).at(-1)).toMatchObject({ state: 'cancelled', order: request });
     server.handler = undefined;
-    const again = watched(maker);
-    await maker.start(order);
-    expect((await again).at(-1)).toMatchObject({ state: 'finished', problems: [] });
+    const restarted = collectStates(builder);
+    await builder.start(request);
+    expect((await restarted).at(-1)).toMatchObject({ state: 'finished', problems: [] });
   });
 
-  it('is reported as interrupted, with its order, if the engine was killed', async () => {
+  it('is reported as interrupted, with its request, if the engine was killed', async () => {
     const killed = new BundleBuilder(join(dir, 'config'));
-    server.handler = (request) => request.url?.endsWith('/kubelet') ?? false;
-    await killed.start(order);
-    expect(await new BundleBuilder(join(dir, 'config')).latest()).toMatchObject({ state: 'interrupted', order });
+    server.handler = ({ url }) => url?.endsWith('/kubelet') ?? false;
+    await killed.start(request);
+    expect(await new BundleBuilder(join(dir, 'config')).latest()).toMatchObject({ state: 'interrupted', order: request });
     await killed.cancel();
   });
 
-  it('remembers why it failed, but not the logins', async () => {
-    const maker = new BundleBuilder(join(dir, 'config'));
-    maker.logins.set('registry.example.com', { token: 'swordfish' });
+  it('stores why it failed, but not the logins', async () => {
+    const builder = new BundleBuilder(join(dir, 'config'));
+    builder.logins.set('registry.example.com', { token: 'swordfish' });
     server.handler = (_, response) => (response.writeHead(404).end(), true);
-    const seen = watched(maker);
-    await maker.start(order);
-    const last = (await seen).at(-1);
+    const history = collectStates(builder);
+    await builder.start(request);
+    const last = (await history).at(-1);
     expect(last).toMatchObject({ state: 'failed' });
     expect(last?.problems.map(({ code }) => code)).toContain('build.refused');
-    const again = await new BundleBuilder(join(dir, 'config')).latest();
-    expect(again.problems).toEqual(last?.problems);
-    expect(JSON.stringify(again)).not.toContain('swordfish');
+    const reloaded = await new BundleBuilder(join(dir, 'config')).latest();
+    expect(reloaded.problems).toEqual(last?.problems);
+    expect(JSON.stringify(reloaded)).not.toContain('swordfish');
   });
 
-  it('does not start with an invalid order', async () => {
-    const maker = new BundleBuilder(join(dir, 'config'));
-    expect(await codeOf(maker.start({ ...order, mirrors: ['nonsense'] }))).toBe('build.mirror-invalid');
+  it('does not start with an invalid request', async () => {
+    const builder = new BundleBuilder(join(dir, 'config'));
+    expect(await problemCode(builder.start({ ...request, mirrors: ['nonsense'] }))).toBe('build.mirror-invalid');
     const systems = [{ system: 'suse15', repositories: [], keys: '/keys' }];
-    expect(await codeOf(maker.start({ ...order, systems, packages: ['app'] }))).toBe('build.no-repository');
-    expect((await maker.latest()).state).toBe('none');
+    expect(await problemCode(builder.start({ ...request, systems, packages: ['app'] }))).toBe('build.no-repository');
+    expect((await builder.latest()).state).toBe('none');
   });
 });

@@ -7,36 +7,36 @@ import type { EngineState } from './engine-state.ts';
 import { Feed } from './feed.ts';
 import { BundleBuilder } from './bundle-builder.ts';
 
-/** Progress is shown to people, for whom ten updates a second are enough. */
-const pauseMs = 100;
+/** Ten progress updates a second are enough for the UI. */
+const updateIntervalMs = 100;
 
 export function bundleBuildCalls({
   config,
   closing,
   runs,
 }: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof bundleBuilds> {
-  const maker = new BundleBuilder(config);
-  closing.push(() => maker.cancel());
+  const builder = new BundleBuilder(config);
+  closing.push(() => builder.cancel());
   return {
     'making.start': async (request) => {
-      await maker.start(request);
-      runs.during(maker.work);
+      await builder.start(request);
+      runs.during(builder.work);
       return {};
     },
-    'making.follow': (_, signal) => follow(maker, signal),
+    'making.follow': (_, signal) => follow(builder, signal),
     'making.cancel': async () => {
-      await maker.cancel();
+      await builder.cancel();
       return {};
     },
     'making.login': ({ host, login }) => {
-      maker.logins.set(host, login);
+      builder.logins.set(host, login);
       return Promise.resolve({});
     },
     'making.forgetLogin': ({ host }) => {
-      maker.logins.delete(host);
+      builder.logins.delete(host);
       return Promise.resolve({});
     },
-    'making.logins': () => Promise.resolve([...maker.logins.keys()].sort()),
+    'making.logins': () => Promise.resolve([...builder.logins.keys()].sort()),
     'keys.make': async ({ path }) => {
       const { publicKey, files } = await makeKeys(path);
       return { publicKey, files: [...files] };
@@ -55,25 +55,25 @@ export function bundleBuildCalls({
   };
 }
 
-/** The present state, then the latest changes, until the build ends. */
-async function* follow(maker: BundleBuilder, signal: AbortSignal): AsyncGenerator<BuildProgress, undefined> {
+/** Yields the current state, then the latest changes, until the build ends. */
+async function* follow(builder: BundleBuilder, signal: AbortSignal): AsyncGenerator<BuildProgress, undefined> {
   const feed = Feed.ofLatest<BuildProgress>();
   const ended = new AbortController();
-  const over = AbortSignal.any([signal, ended.signal]);
-  const leave = maker.watch((now) => {
-    feed.put(now);
-    if (now.state !== 'going-on') ended.abort();
+  const stop = AbortSignal.any([signal, ended.signal]);
+  const unsubscribe = builder.watch((progress) => {
+    feed.put(progress);
+    if (progress.state !== 'going-on') ended.abort();
   });
   try {
-    const now = await maker.latest();
-    yield now;
-    if (now.state !== 'going-on') return;
-    const until = new Promise<void>((resolve) => over.addEventListener('abort', () => resolve(), { once: true }));
-    for await (const item of Feed.during(feed, over.aborted ? Promise.resolve() : until)) {
+    const progress = await builder.latest();
+    yield progress;
+    if (progress.state !== 'going-on') return;
+    const stopped = new Promise<void>((resolve) => stop.addEventListener('abort', () => resolve(), { once: true }));
+    for await (const item of Feed.during(feed, stop.aborted ? Promise.resolve() : stopped)) {
       yield item;
-      if (item.state === 'going-on') await sleep(pauseMs, undefined, { signal: over }).catch(() => undefined);
+      if (item.state === 'going-on') await sleep(updateIntervalMs, undefined, { signal: stop }).catch(() => undefined);
     }
   } finally {
-    leave();
+    unsubscribe();
   }
 }

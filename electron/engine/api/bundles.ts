@@ -4,7 +4,7 @@ import type { EngineApi, Output } from '../../../shared/contract/engine-api.ts';
 import { inspectBundle, signatureProblems, signersOf, verifyBundle } from '../use-cases/bundles.ts';
 import { Feed, progressStream } from './feed.ts';
 
-type Verified = Output<'bundles.verify'>;
+type VerifyProgress = Output<'bundles.verify'>;
 
 export const bundleCalls = (): Pick<EngineApi<AbortSignal>, keyof typeof bundles> => ({
   'bundles.open': async ({ path }, signal) => {
@@ -15,15 +15,15 @@ export const bundleCalls = (): Pick<EngineApi<AbortSignal>, keyof typeof bundles
   'bundles.signatureProblems': async ({ path, practice }, signal) =>
     signatureProblems(await inspectBundle(path, signal), practice),
   'bundles.verify': ({ path }, signal) => {
-    const verify = async (onProgress: (progress: Verified) => void, abort: AbortSignal) => {
+    const verify = async (onProgress: (progress: VerifyProgress) => void, abort: AbortSignal) => {
       await verifyBundle(path, { onProgress }, abort);
     };
-    return paced(progressStream(verify, signal, Feed.ofLatest<Verified>()));
+    return throttle(progressStream(verify, signal, Feed.ofLatest<VerifyProgress>()));
   },
 });
 
-/** Progress is shown to people, for whom ten updates a second are enough. */
-async function* paced<T>(items: AsyncIterable<T>): AsyncGenerator<T, undefined> {
+/** Throttles a progress stream to ten updates a second, which is enough for the UI. */
+async function* throttle<T>(items: AsyncIterable<T>): AsyncGenerator<T, undefined> {
   for await (const item of items) {
     yield item;
     await sleep(100);

@@ -8,32 +8,32 @@ import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { accessTo } from './operator.ts';
 
-type Looked = Output<'certificates.list'>;
+type ListItem = Output<'certificates.list'>;
 
 export const certificateCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof certificates> => {
   const { clusters } = engine;
   return {
     'certificates.list': ({ dir }, signal) =>
-      progressStream<Looked>(async (put, abort) => {
-        // before the first deployment there is no spec either, which would be the less helpful answer
+      progressStream<ListItem>(async (put, abort) => {
+        // checked first: before the first deployment the spec is missing too, and that error would be less helpful
         await issuedCertificates(await clusters.of(dir));
         const list = await listCertificates(await accessTo(engine, dir, put, abort), abort);
         put({
           type: 'certificates',
           ...list,
-          certificates: list.certificates.map(contractual),
+          certificates: list.certificates.map(toContractEntry),
           unreachable: [...list.unreachable],
         });
       }, signal),
     'certificates.renew': async ({ dir, groups, nodes }) => {
       const workspace = await clusters.of(dir);
-      const named = { ...(groups && { groups }), ...(nodes && { nodes }) };
-      return beginRun(engine, workspace, { operation: 'renew', spec: await presentSpec(workspace), skipped: [], ...named });
+      const selection = { ...(groups && { groups }), ...(nodes && { nodes }) };
+      return beginRun(engine, workspace, { operation: 'renew', spec: await presentSpec(workspace), skipped: [], ...selection });
     },
   };
 };
 
-const contractual = ({ host, path, name, group, match, certificate }: InventoryEntry) => ({
+const toContractEntry = ({ host, path, name, group, match, certificate }: InventoryEntry) => ({
   ...(host === undefined ? {} : { host }),
   path,
   ...(name === undefined ? {} : { name }),

@@ -37,7 +37,7 @@ test('an open workspace whose directory was moved is reported as missing, not as
 describe('a workspace without a draft', () => {
   const yaml = exampleSpec('three-masters-one-worker');
   const cost = { N: 16, r: 1, p: 1 };
-  const built = async () => {
+  const createDeployedWorkspace = async () => {
     const workspace = await createWorkspace(join(folder, 'built'), 'demo', { spec: yaml }, { cost });
     await writeFile(join(workspace.dir, 'applied.json'), '{}', { mode: 0o600 });
     const journal = await openJournal(workspace.journalOf(await workspace.newRun()), (text) => text);
@@ -46,31 +46,40 @@ describe('a workspace without a draft', () => {
     await journal.close();
     return workspace;
   };
-  const shown = async (dir: string) => {
+  const openSummary = async (dir: string) => {
     const { stage, stands, run } = await engine.api['clusters.open']({ dir }, signal);
-    const made = specOf(await engine.api['clusters.draft']({ dir }, signal));
-    return { stage, stands, run, spec: 'spec' in made ? made.spec : made.problems };
+    const parsed = specOf(await engine.api['clusters.draft']({ dir }, signal));
+    return { stage, stands, run, spec: 'spec' in parsed ? parsed.spec : parsed.problems };
   };
 
-  test("from a hand-over shows the cluster's settings, and that the cluster exists", async () => {
+  test("from a handover shows the cluster's settings and that it is deployed", async () => {
     const dir = join(folder, 'copy');
-    await handOverVault(await built(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, { cost });
-    expect(await shown(dir)).toEqual({ stage: 'finished', stands: true, run: undefined, spec: clusterSpec.parse(specIn(yaml)) });
-    // a failed run of its own does not change that the cluster exists
+    await handOverVault(await createDeployedWorkspace(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, {
+      cost,
+    });
+    expect(await openSummary(dir)).toEqual({
+      stage: 'finished',
+      stands: true,
+      run: undefined,
+      spec: clusterSpec.parse(specIn(yaml)),
+    });
+    // the cluster stays deployed even if a later run in the copy fails
     const journal = await openJournal(
       (await openWorkspace(dir)).journalOf(await (await openWorkspace(dir)).newRun()),
       (text) => text,
     );
     journal.append({ at: 1, type: 'run-started', run: 'r', cluster: 'demo', steps: [] });
     await journal.close();
-    expect(await shown(dir)).toMatchObject({ stage: 'interrupted', stands: true });
+    expect(await openSummary(dir)).toMatchObject({ stage: 'interrupted', stands: true });
   });
 
-  test('from a hand-over by an earlier version, without a mark, shows the same', async () => {
+  test('from a handover by an earlier version, which wrote no marker file, shows the same', async () => {
     const dir = join(folder, 'copy');
-    await handOverVault(await built(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, { cost });
+    await handOverVault(await createDeployedWorkspace(), { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, {
+      cost,
+    });
     await rm(join(dir, 'handed-over.json'));
-    expect(await shown(dir)).toMatchObject({ stage: 'finished', stands: true, spec: { name: specIn(yaml).name } });
+    expect(await openSummary(dir)).toMatchObject({ stage: 'finished', stands: true, spec: { name: specIn(yaml).name } });
   });
 
   test('that was handed over before its cluster was finished is shown as not deployed', async () => {
@@ -81,11 +90,11 @@ describe('a workspace without a draft', () => {
     await journal.close();
     const dir = join(folder, 'copy');
     await handOverVault(unfinished, { to: dir, passphrase: 'their words', by: 'ops@laptop' }, signal, { cost });
-    expect(await shown(dir)).toMatchObject({ stage: 'draft', stands: false });
+    expect(await openSummary(dir)).toMatchObject({ stage: 'draft', stands: false });
   });
 
   test('with an invalid spec has empty fields', async () => {
-    const { dir } = await built();
+    const { dir } = await createDeployedWorkspace();
     await writeFile(join(dir, 'cluster.yaml'), 'name: demo\n', { mode: 0o600 });
     expect(await engine.api['clusters.draft']({ dir }, signal)).toEqual(emptyDraft('demo'));
   });

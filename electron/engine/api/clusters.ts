@@ -13,18 +13,18 @@ import { discardPending, pendingIn } from '../use-cases/pending.ts';
 import { savedBackups } from '../workspace/backups/backups.ts';
 
 export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof clusters> => {
-  const { file, clusters: open, runs } = engine;
+  const { file, clusters: workspaces, runs } = engine;
   return {
     'clusters.list': async () => {
-      const found = await Promise.all((await file.recent()).map((dir) => remembered(engine, dir)));
-      const clusters = found.flatMap((known) => ('problems' in known ? [] : [known]));
+      const entries = await Promise.all((await file.recent()).map((dir) => summariseRecent(engine, dir)));
+      const clusters = entries.flatMap((entry) => ('problems' in entry ? [] : [entry]));
       clusters.sort((a, b) => b.created.localeCompare(a.created));
-      return { clusters, unusable: found.filter((known) => 'problems' in known) };
+      return { clusters, unusable: entries.filter((entry) => 'problems' in entry) };
     },
     'clusters.create': async ({ name, dir, purpose, bundle = '' }) =>
       clusterSummary(await createCluster(engine, { ...newDraft(name, purpose), bundle }, dir), runs),
     'clusters.open': async ({ dir }) => {
-      const workspace = await open.again(dir);
+      const workspace = await workspaces.again(dir);
       await file.remember(workspace.dir);
       return clusterSummary(workspace, runs);
     },
@@ -32,34 +32,34 @@ export const clusterCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyo
       await file.forget(dir);
       return {};
     },
-    'clusters.record': async ({ dir }) => ({ record: await readRecord((await open.of(dir)).dir) }),
+    'clusters.record': async ({ dir }) => ({ record: await readRecord((await workspaces.of(dir)).dir) }),
     'clusters.draft': async ({ dir }) => {
       // a directory that was moved has no draft either, but must not be shown as an empty cluster
-      return currentDraft(await open.again(dir));
+      return currentDraft(await workspaces.again(dir));
     },
     'clusters.saveDraft': async ({ dir, draft }) => {
-      await (await open.of(dir)).keepDraft(draft);
+      await (await workspaces.of(dir)).keepDraft(draft);
       return {};
     },
-    'clusters.pending': async ({ dir }) => pendingIn(await open.of(dir)),
-    'clusters.discard': async ({ dir }) => discardPending(await open.of(dir)),
-    'backups.list': async ({ dir }) => savedBackups(await open.of(dir)),
-    'secrets.names': async ({ dir }) => secretNames(await open.of(dir)),
+    'clusters.pending': async ({ dir }) => pendingIn(await workspaces.of(dir)),
+    'clusters.discard': async ({ dir }) => discardPending(await workspaces.of(dir)),
+    'backups.list': async ({ dir }) => savedBackups(await workspaces.of(dir)),
+    'secrets.names': async ({ dir }) => secretNames(await workspaces.of(dir)),
     'secrets.set': async ({ dir, name, value }) => {
-      await setSecret(await open.of(dir), name, value);
+      await setSecret(await workspaces.of(dir), name, value);
       return {};
     },
-    'vault.state': async ({ dir }) => (await open.of(dir)).vault.state(),
+    'vault.state': async ({ dir }) => (await workspaces.of(dir)).vault.state(),
     'vault.unlock': async ({ dir, passphrase }) => {
-      await (await open.of(dir)).vault.unlock(passphrase);
+      await (await workspaces.of(dir)).vault.unlock(passphrase);
       return {};
     },
     'vault.lock': async ({ dir }) => {
-      (await open.of(dir)).vault.lock();
+      (await workspaces.of(dir)).vault.lock();
       return {};
     },
     'vault.protect': async ({ dir, from, passphrase }, signal) => {
-      await protectVault(await open.of(dir), { passphrase, current: from }, signal);
+      await protectVault(await workspaces.of(dir), { passphrase, current: from }, signal);
       return {};
     },
   };
@@ -78,8 +78,8 @@ export async function createCluster(
   return workspace;
 }
 
-/** The present state of a workspace in the list. */
-async function remembered({ clusters, runs }: EngineState, dir: string): Promise<ClusterSummary | UnusableCluster> {
+/** Summarises a workspace of the recent list, or reports why it is unusable. */
+async function summariseRecent({ clusters, runs }: EngineState, dir: string): Promise<ClusterSummary | UnusableCluster> {
   try {
     return await clusterSummary(await clusters.again(dir), runs);
   } catch (error) {

@@ -15,10 +15,10 @@ export const documentCalls = (): Pick<Calls<AbortSignal>, keyof typeof documents
   'documents.wordTemplate': ({ which, language }) =>
     Promise.resolve({ name: `barque-${which}.docx`, content: wordTemplate(which, language).toString('base64') }),
   'documents.changeSheet': async ({ cluster, practice, steps, language, template }, signal) => {
-    const own = template === undefined ? undefined : await readTemplate(template, signal);
+    const customTemplate = template === undefined ? undefined : await readTemplate(template, signal);
     return {
       name: `${cluster}-change-sheet.docx`,
-      content: changeSheet({ name: cluster, practice }, steps, language, own).toString('base64'),
+      content: changeSheet({ name: cluster, practice }, steps, language, customTemplate).toString('base64'),
     };
   },
   'documents.workbook': async ({ name, sheets }) => ({

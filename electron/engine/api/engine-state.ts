@@ -29,6 +29,6 @@ export interface EngineState extends EngineOptions {
   readonly practiceHosts: PracticeHostsOfWorkspaces;
   /** For each workspace the latest preview. A cancelled preview may still be closing its connections. */
   readonly previews: Map<string, Promise<unknown>>;
-  /** Aborted when the engine ends. */
+  /** Clean-up functions that run when the engine closes. */
   readonly closing: (() => Promise<void>)[];
 }

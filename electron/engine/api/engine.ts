@@ -29,7 +29,7 @@ export interface Engine {
   readonly api: EngineApi<AbortSignal>;
   /** Whether a run is in progress. `onBusy` is called whenever that changes. */
   readonly busy: () => boolean;
-  readonly onBusy: (told: (busy: boolean) => void) => void;
+  readonly onBusy: (listener: (busy: boolean) => void) => void;
   /** Cancels every run, waits until each has ended, and closes everything. */
   readonly close: () => Promise<void>;
 }
@@ -70,7 +70,7 @@ export function openEngine(options: EngineOptions): Engine {
       ...practiceCalls(engine),
     },
     busy: () => runs.busy,
-    onBusy: (told) => runs.onBusy(told),
+    onBusy: (listener) => runs.onBusy(listener),
     close: async () => {
       await runs.close();
       await Promise.allSettled(engine.closing.map((close) => close()));

@@ -3,33 +3,33 @@ export class Feed<T> implements AsyncIterable<T> {
   #items: T[] = [];
   #end: { readonly error?: unknown } | undefined;
   #wake: () => void = () => undefined;
-  readonly #keep: (waiting: T[], next: T) => void;
+  readonly #enqueue: (pending: T[], next: T) => void;
 
-  /** @param keep adds an item to those that wait; by default at their end */
-  constructor(keep: (waiting: T[], next: T) => void = (waiting, next) => void waiting.push(next)) {
-    this.#keep = keep;
+  /** @param enqueue adds an item to the pending ones; by default it appends */
+  constructor(enqueue: (pending: T[], next: T) => void = (pending, next) => void pending.push(next)) {
+    this.#enqueue = enqueue;
   }
 
   /** A queue that keeps only the latest item. */
   static ofLatest<T>(): Feed<T> {
-    return new Feed<T>((waiting, next) => void waiting.splice(0, waiting.length, next));
+    return new Feed<T>((pending, next) => void pending.splice(0, pending.length, next));
   }
 
   readonly put = (item: T): void => {
-    this.#keep(this.#items, item);
+    this.#enqueue(this.#items, item);
     this.#wake();
   };
 
-  /** Ends or fails with `work`, after all items were consumed. */
+  /** Yields the items of `feed`, then ends or throws as `work` does. */
   static async *during<T>(feed: Feed<T>, work: Promise<unknown>): AsyncGenerator<T, undefined> {
     work.then(
-      () => feed.#ended({}),
-      (error: unknown) => feed.#ended({ error }),
+      () => feed.#finish({}),
+      (error: unknown) => feed.#finish({ error }),
     );
     yield* feed;
   }
 
-  #ended(end: { readonly error?: unknown }): void {
+  #finish(end: { readonly error?: unknown }): void {
     this.#end = end;
     this.#wake();
   }
@@ -49,18 +49,18 @@ export class Feed<T> implements AsyncIterable<T> {
   }
 }
 
-/** Work that reports its progress, as a stream. Leaving the stream aborts the work and waits until it has ended. */
+/** Turns work that reports progress into a stream. Closing the stream aborts the work and waits for it to end. */
 export async function* progressStream<T>(
   work: (put: (item: T) => void, signal: AbortSignal) => Promise<void>,
   signal: AbortSignal,
   feed = new Feed<T>(),
 ): AsyncGenerator<T, undefined> {
-  const leaving = new AbortController();
-  const ended = work(feed.put, AbortSignal.any([signal, leaving.signal]));
+  const closed = new AbortController();
+  const finished = work(feed.put, AbortSignal.any([signal, closed.signal]));
   try {
-    yield* Feed.during(feed, ended);
+    yield* Feed.during(feed, finished);
   } finally {
-    leaving.abort();
-    await ended.catch(() => undefined);
+    closed.abort();
+    await finished.catch(() => undefined);
   }
 }

@@ -9,17 +9,19 @@ export interface Folders {
   readonly config: string;
 }
 
-/** `~/Barque`, and the operating system's directory for settings; `BARQUE_HOME` and `BARQUE_CONFIG` set others. */
+/** `~/Barque`, and the operating system's directory for settings; `BARQUE_HOME` and `BARQUE_CONFIG` override them. */
 export function foldersOf(environment: NodeJS.ProcessEnv, platform: NodeJS.Platform = process.platform): Folders {
-  const user = homedir();
-  const places: Partial<Record<NodeJS.Platform, string>> = {
-    darwin: join(user, 'Library', 'Application Support', 'Barque'),
-    win32: join(environment['APPDATA'] ?? join(user, 'AppData', 'Roaming'), 'Barque'),
+  const userHome = homedir();
+  const configByPlatform: Partial<Record<NodeJS.Platform, string>> = {
+    darwin: join(userHome, 'Library', 'Application Support', 'Barque'),
+    win32: join(environment['APPDATA'] ?? join(userHome, 'AppData', 'Roaming'), 'Barque'),
   };
   return {
-    home: resolve(environment['BARQUE_HOME'] ?? join(user, 'Barque')),
+    home: resolve(environment['BARQUE_HOME'] ?? join(userHome, 'Barque')),
     config: resolve(
-      environment['BARQUE_CONFIG'] ?? places[platform] ?? join(environment['XDG_CONFIG_HOME'] ?? join(user, '.config'), 'barque'),
+      environment['BARQUE_CONFIG'] ??
+        configByPlatform[platform] ??
+        join(environment['XDG_CONFIG_HOME'] ?? join(userHome, '.config'), 'barque'),
     ),
   };
 }

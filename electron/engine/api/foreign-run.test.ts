@@ -9,7 +9,7 @@ import { openEngine } from './engine.ts';
 
 const { signal } = new AbortController();
 
-test('a run of the command line is shown and followed as one in progress, and cannot be paused from here', async () => {
+test('a run started by the CLI is shown as running and can be followed, but not cancelled from the UI', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'barque-foreign-run-'));
   const { api, close } = openEngine({ host: 'web', version: '0', home: join(folder, 'home'), config: join(folder, 'config') });
   try {

@@ -15,7 +15,7 @@ afterEach(() => practice.close());
 const { signal } = new AbortController();
 const success = { outcome: 'success', problems: [] };
 
-it('the way back from an upgrade checks before it resets, goes on after each run, and ends with the earlier data and version', async () => {
+it('an upgrade rollback validates before it resets, resumes after each run, and restores the earlier data and version', async () => {
   const saved = await savedCluster(3, 1);
   practice = saved.practice;
   const { workspace } = practice;
@@ -29,23 +29,23 @@ it('the way back from an upgrade checks before it resets, goes on after each run
   const backup = (await listBackups(workspace))[0]?.name ?? '';
   const restore = { operation: 'restore', backup, ordered: '20260201-000000', cluster: spec.name } as const;
   await expect(practice.operate(restore, { spec })).rejects.toMatchObject({ problems: [{ code: 'restore.older-version' }] });
-  const ask = async (bundle: string) => {
-    const as = {
+  const planRemainingRuns = async (bundle: string) => {
+    const access = {
       reach: await practice.connectOptions(),
       hide: (text: string) => text,
       conceal: () => undefined,
       who: 'ops@laptop',
     };
-    return (await wayBack({ ...as, workspace, spec, yaml: await workspace.readSpec() }, restore, bundle, signal)).runs;
+    return (await wayBack({ ...access, workspace, spec, yaml: await workspace.readSpec() }, restore, bundle, signal)).runs;
   };
-  await expect(ask(newer)).rejects.toMatchObject({ problems: [{ code: 'restore.other-bundle' }] });
+  await expect(planRemainingRuns(newer)).rejects.toMatchObject({ problems: [{ code: 'restore.other-bundle' }] });
   practice.harm('worker-1').cutPower();
-  await expect(ask(practice.hosts.bundle)).rejects.toMatchObject({ problems: [{ host: 'worker-1' }] });
+  await expect(planRemainingRuns(practice.hosts.bundle)).rejects.toMatchObject({ problems: [{ host: 'worker-1' }] });
   await practice.harm('worker-1').start();
 
-  for (const left of [['reset', 'deploy', 'restore'], ['deploy', 'restore'], ['restore']]) {
-    const runs = await ask(practice.hosts.bundle);
-    expect(runs.map(({ request }) => request.operation)).toEqual(left);
+  for (const remaining of [['reset', 'deploy', 'restore'], ['deploy', 'restore'], ['restore']]) {
+    const runs = await planRemainingRuns(practice.hosts.bundle);
+    expect(runs.map(({ request }) => request.operation)).toEqual(remaining);
     for (const next of runs.slice(0, 1)) expect(await practice.operate(next.request, { spec: next.spec })).toMatchObject(success);
   }
   const after = await shownOn(practice, 'master-1');

@@ -10,14 +10,14 @@ import type { EngineState } from './engine-state.ts';
 import { saveOwner } from '../workspace/owner.ts';
 import { saveProject } from '../workspace/project.ts';
 
-/** Checks a cluster with the logins that were typed last. */
+/** Checks a cluster's health with the most recently entered logins. */
 async function checkHealth({ clusters, practiceHosts }: EngineState, dir: string, signal: AbortSignal): Promise<PresentHealth> {
   const workspace = await clusters.of(dir);
   try {
     const access = { given: new Map<string, string>(), local: undefined, inProcess: await practiceHosts.reachable(workspace) };
     return await healthForDocument(await presentCluster(workspace), access, signal);
   } catch (error) {
-    // such as a copy of a practice cluster, which has no hosts
+    // for example a copy of a practice cluster, which has no hosts
     if (error instanceof ProblemError) return { at: Date.now(), obstacles: error.problems };
     throw error;
   }

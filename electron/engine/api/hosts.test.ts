@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { openEngine } from './engine.ts';
 
-test('a survey asks about the keys of all hosts before one is accepted, also of more than it connects at the same time', async () => {
+test('a survey prompts for all host keys before any is accepted, even with more hosts than parallel connections', async () => {
   const { signal } = new AbortController();
   const folder = await mkdtemp(join(tmpdir(), 'barque-api-hosts-'));
   const engine = openEngine({ host: 'web', version: '0.0.0', home: join(folder, 'home'), config: join(folder, 'config') });
@@ -13,12 +13,12 @@ test('a survey asks about the keys of all hosts before one is accepted, also of 
     await rm(folder, { recursive: true, force: true });
   });
   const { dir } = await engine.api['practice.start']({ masters: 3, workers: 32, speed: 1000 }, signal);
-  const asked: string[] = [];
-  const known = new Set<string>();
+  const questionIds: string[] = [];
+  const probedHosts = new Set<string>();
   for await (const item of engine.api['hosts.survey']({ dir, spec: '' }, signal)) {
-    if (item.type === 'facts') known.add(item.host);
-    if (item.type === 'question' && asked.push(item.question.id) === 35)
-      for (const id of asked) await engine.api['questions.answer']({ id, answers: [] }, signal);
+    if (item.type === 'facts') probedHosts.add(item.host);
+    if (item.type === 'question' && questionIds.push(item.question.id) === 35)
+      for (const id of questionIds) await engine.api['questions.answer']({ id, answers: [] }, signal);
   }
-  expect([asked.length, known.size]).toEqual([35, 35]);
+  expect([questionIds.length, probedHosts.size]).toEqual([35, 35]);
 });

@@ -9,11 +9,11 @@ import { progressStream } from './feed.ts';
 import { reachBy } from './operator.ts';
 
 export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof hosts> => ({
-  'hosts.survey': ({ dir, spec, hosts: wanted }, signal) =>
+  'hosts.survey': ({ dir, spec, hosts: hostNames }, signal) =>
     progressStream<Surveyed>(async (put, abort) => {
       const workspace = await engine.clusters.of(dir);
       const access = { workspace, ...(await reachBy(engine, workspace, put, abort)) };
-      await surveyHosts(access, { spec, hosts: wanted }, (event) => put(contractual(event)), abort);
+      await surveyHosts(access, { spec, hosts: hostNames }, (event) => put(toContractEvent(event)), abort);
     }, signal),
   'hosts.seen': async ({ dir }) => readSeenHosts((await engine.clusters.of(dir)).dir),
   'questions.answer': ({ id, answers }) => {
@@ -26,5 +26,5 @@ export const hostCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
   },
 });
 
-const contractual = (surveyed: HostSurveyed): Surveyed =>
-  surveyed.type === 'problem' ? { ...surveyed, problems: [...surveyed.problems] } : surveyed;
+const toContractEvent = (event: HostSurveyed): Surveyed =>
+  event.type === 'problem' ? { ...event, problems: [...event.problems] } : event;

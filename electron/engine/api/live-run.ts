@@ -18,18 +18,18 @@ export interface LiveRequest {
   readonly order: NewRequest;
   /** Connects to hosts that are in this process. */
   readonly inProcess: Operator['inProcess'];
-  /** Only in practice: how many times faster than real hosts it runs. */
+  /** Only in practice mode: the speed relative to real hosts. */
   readonly speed?: number | undefined;
   readonly timeoutFactor?: Operator['timeoutFactor'];
-  /** In which its end is told elsewhere. */
+  /** The language of the webhook notification. */
   readonly language?: Language | undefined;
-  /** Called once nothing has refused the run, before its first step. */
+  /** Called after all checks have passed, before the first step. */
   readonly beforeStart?: (() => Promise<unknown>) | undefined;
-  /** Starts the next run of the same operation. This one is over only then, so whoever follows it finds the next. */
+  /** Starts the next run of the same operation. This run ends only afterwards, so that a follower finds the next one. */
   readonly afterSuccess?: (() => Promise<unknown>) | undefined;
 }
 
-type Doing = Extract<Followed, { type: 'doing' }>['what'];
+type PreparationStage = Extract<Followed, { type: 'doing' }>['what'];
 
 /** A run in this process. It continues whether or not anybody watches. */
 export class LiveRun {
@@ -39,39 +39,39 @@ export class LiveRun {
   request: AnyRequest;
   /** Resolves when it has ended and its journal is on disk; never rejects. */
   ended: Promise<void> = Promise.resolve();
-  /** The message about its end, which is sent when it has ended. */
+  /** Resolves when the webhook notification of its result has been sent. */
   announced: Promise<unknown> = Promise.resolve();
-  readonly #order: LiveRequest;
+  readonly #options: LiveRequest;
   readonly #pause = new Pause();
   readonly #cancel = new AbortController();
-  readonly #asking = new Map<string, Question>();
-  readonly #waiting = new Set<() => void>();
-  #doing: Doing | undefined;
-  #over = false;
+  readonly #openQuestions = new Map<string, Question>();
+  readonly #waiters = new Set<() => void>();
+  #preparationStage: PreparationStage | undefined;
+  #hasEnded = false;
 
   constructor(request: LiveRequest) {
-    this.#order = request;
+    this.#options = request;
     this.request = request.order;
     this.dir = request.workspace.dir;
   }
 
   /** Resolves as soon as the run has the workspace's lease. @throws {ProblemError} `workspace.held` */
   async start(questions: Questions): Promise<void> {
-    const { workspace, spec, order, inProcess, speed, timeoutFactor, language } = this.#order;
+    const { workspace, spec, order, inProcess, speed, timeoutFactor, language } = this.#options;
     const { signal } = this.#cancel;
     const show = (question: Question) => {
-      this.#asking.set(question.id, question);
-      this.#changed();
+      this.#openQuestions.set(question.id, question);
+      this.#notifyChange();
     };
-    const over = (question: Question) => {
-      this.#asking.delete(question.id);
-      this.#changed();
+    const onClosed = (question: Question) => {
+      this.#openQuestions.delete(question.id);
+      this.#notifyChange();
     };
-    const stage = (what: Doing | undefined) => {
-      this.#doing = what;
-      this.#changed();
+    const stage = (what: PreparationStage | undefined) => {
+      this.#preparationStage = what;
+      this.#notifyChange();
     };
-    const operator = { ...operatorOf(questions, signal, { show, over }, inProcess), timeoutFactor };
+    const operator = { ...operatorOf(questions, signal, { show, onClosed }, inProcess), timeoutFactor };
     const { run, request, ended, announced } = await startRun(
       {
         ...{ workspace, spec, speed, language },
@@ -82,13 +82,13 @@ export class LiveRun {
         pausing: this.#pause,
         journalRefusal: true,
       },
-      // the window has shown the plan and asked before
+      // the UI has already shown the plan and asked for confirmation
       {
         stage,
         missing: () => stage('await-hosts'),
         verifyingBundle: () => stage('verify-bundle'),
         confirm: async () => {
-          await this.#order.beforeStart?.();
+          await this.#options.beforeStart?.();
           return true;
         },
         event: () => stage(undefined),
@@ -96,65 +96,65 @@ export class LiveRun {
       signal,
     );
     const end = () => {
-      this.#over = true;
-      this.#changed();
+      this.#hasEnded = true;
+      this.#notifyChange();
     };
     this.run = run;
     this.request = request;
     this.announced = announced;
-    // how it ended is in its journal
-    const goOn = (result: Awaited<typeof ended>) =>
-      result !== 'declined' && result.outcome === 'success' && !signal.aborted ? this.#order.afterSuccess?.() : undefined;
-    this.ended = ended.then(goOn).then(end, end);
+    // the outcome is in the journal
+    const startNext = (result: Awaited<typeof ended>) =>
+      result !== 'declined' && result.outcome === 'success' && !signal.aborted ? this.#options.afterSuccess?.() : undefined;
+    this.ended = ended.then(startNext).then(end, end);
   }
 
   get over(): boolean {
-    return this.#over;
+    return this.#hasEnded;
   }
 
   get paused(): boolean {
     return this.#pause.paused;
   }
 
-  /** What it does before its first step. */
-  get doing(): Doing | undefined {
-    return this.#doing;
+  /** The preparation stage that the run is in, before its first step. */
+  get doing(): PreparationStage | undefined {
+    return this.#preparationStage;
   }
 
   /** Questions that wait for an answer. */
   get asking(): readonly Question[] {
-    return [...this.#asking.values()];
+    return [...this.#openQuestions.values()];
   }
 
   pause(): void {
     this.#pause.pause();
-    this.#changed();
+    this.#notifyChange();
   }
 
   continue(): void {
     this.#pause.continue();
-    this.#changed();
+    this.#notifyChange();
   }
 
   cancel(): void {
     this.#cancel.abort();
   }
 
-  /** Resolves with the next change, or at once if the run is over. */
+  /** Resolves on the next change, or immediately if the run has ended. */
   next(signal: AbortSignal): Promise<void> {
-    if (this.#over || signal.aborted) return Promise.resolve();
+    if (this.#hasEnded || signal.aborted) return Promise.resolve();
     return new Promise((resolve) => {
       const done = () => {
-        this.#waiting.delete(done);
+        this.#waiters.delete(done);
         signal.removeEventListener('abort', done);
         resolve();
       };
-      this.#waiting.add(done);
+      this.#waiters.add(done);
       signal.addEventListener('abort', done);
     });
   }
 
-  #changed(): void {
-    for (const wake of [...this.#waiting]) wake();
+  #notifyChange(): void {
+    for (const wake of [...this.#waiters]) wake();
   }
 }

@@ -4,31 +4,31 @@ import type { Questions } from './questions.ts';
 /** The runs in progress in this engine. */
 export class LiveRuns {
   readonly #runs = new Map<string, LiveRun>();
-  /** Messages about runs that have ended: the engine waits for them before it closes. */
-  #announcing: Promise<unknown> = Promise.resolve();
-  readonly #told: ((busy: boolean) => void)[] = [];
+  /** Pending webhook notifications of finished runs; the engine waits for them before it closes. */
+  #notifications: Promise<unknown> = Promise.resolve();
+  readonly #busyListeners: ((busy: boolean) => void)[] = [];
 
-  #others = 0;
+  #otherWork = 0;
 
   get busy(): boolean {
-    return this.#runs.size + this.#others > 0;
+    return this.#runs.size + this.#otherWork > 0;
   }
 
-  /** Counts other work as a run, so that it does not end with the window. */
+  /** Keeps the engine busy during other work, so that it survives the closing of the window. */
   during(work: Promise<void>): void {
-    this.#others += 1;
-    this.#tell(true);
+    this.#otherWork += 1;
+    this.#emitBusy(true);
     void work.finally(() => {
-      this.#others -= 1;
-      if (!this.busy) this.#tell(false);
+      this.#otherWork -= 1;
+      if (!this.busy) this.#emitBusy(false);
     });
   }
 
-  onBusy(told: (busy: boolean) => void): void {
-    this.#told.push(told);
+  onBusy(listener: (busy: boolean) => void): void {
+    this.#busyListeners.push(listener);
   }
 
-  /** The run in progress of a workspace; with an id only if it is that run. */
+  /** The active run of a workspace; if `run` is passed, only if it has that id. */
   of(dir: string, run?: string): LiveRun | undefined {
     const live = this.#runs.get(dir);
     return run === undefined || live?.run === run ? live : undefined;
@@ -39,26 +39,26 @@ export class LiveRuns {
     const live = new LiveRun(request);
     await live.start(questions);
     this.#runs.set(live.dir, live);
-    this.#tell(true);
+    this.#emitBusy(true);
     void live.ended.then(() => {
-      this.#announcing = Promise.allSettled([this.#announcing, live.announced]);
+      this.#notifications = Promise.allSettled([this.#notifications, live.announced]);
       if (this.#runs.get(live.dir) === live) this.#runs.delete(live.dir);
-      if (!this.busy) this.#tell(false);
+      if (!this.busy) this.#emitBusy(false);
     });
     return live;
   }
 
   async close(): Promise<void> {
-    // one that ends may just be starting the next
+    // a run that ends may start the next one
     while (this.#runs.size > 0) {
       const live = [...this.#runs.values()];
       for (const run of live) run.cancel();
       await Promise.all(live.map((run) => run.ended));
     }
-    await this.#announcing;
+    await this.#notifications;
   }
 
-  #tell(busy: boolean): void {
-    for (const told of this.#told) told(busy);
+  #emitBusy(busy: boolean): void {
+    for (const listener of this.#busyListeners) listener(busy);
   }
 }

@@ -9,8 +9,8 @@ export class OpenClusters {
   /** @throws {ProblemError} `workspace.missing`, `workspace.broken`, `workspace.unusable` */
   of(dir: string): Promise<Workspace> {
     const path = resolve(dir);
-    const known = this.#open.get(path);
-    if (known !== undefined) return known;
+    const cached = this.#open.get(path);
+    if (cached !== undefined) return cached;
     const opened = openWorkspace(path, { idle: whenIdle });
     this.#open.set(path, opened);
     // a directory that was missing may exist next time
@@ -22,16 +22,16 @@ export class OpenClusters {
     this.#open.set(workspace.dir, Promise.resolve(workspace));
   }
 
-  /** Opens it again if the directory has changed: it may be gone or replaced by another. */
+  /** Reopens a workspace, whose directory may be gone or replaced. Keeps the cached one if it is still the same cluster. */
   async again(dir: string): Promise<Workspace> {
     const path = resolve(dir);
-    const found = await openWorkspace(path, { idle: whenIdle }).catch((error: unknown) => {
+    const current = await openWorkspace(path, { idle: whenIdle }).catch((error: unknown) => {
       this.#open.delete(path);
       throw error;
     });
-    const held = await this.#open.get(path)?.catch(() => undefined);
-    if (held?.cluster.uid === found.cluster.uid) return held;
-    this.put(found);
-    return found;
+    const cached = await this.#open.get(path)?.catch(() => undefined);
+    if (cached?.cluster.uid === current.cluster.uid) return cached;
+    this.put(current);
+    return current;
   }
 }

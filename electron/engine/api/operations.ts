@@ -18,59 +18,67 @@ import { withNewHost } from '../use-cases/remove-node.ts';
 import { kubernetesIn, verifyRequest } from '../use-cases/run-requests.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 
-/** The text of the applied spec, with the rows of the draft that a request is about. An upgrade takes corrections from the draft's `merge`. */
-async function specFor(workspace: Workspace, request: OperationRequest): Promise<string> {
+/**
+ * The YAML of the applied spec, plus the draft's nodes that a request concerns. An upgrade also takes the draft's `merge`
+ * settings.
+ */
+async function buildSpecText(workspace: Workspace, request: OperationRequest): Promise<string> {
   const text = await presentSpec(workspace, (await clusterOperationOf(request).planner()).alsoOn?.(request));
   const draft = clusterOperationOf(request).usesDraftMerge ? await workspace.readDraft() : undefined;
-  const typed = draft && specOf(draft);
-  if (typed === undefined || 'problems' in typed) return text;
-  const [present, { merge }] = [specIn(text), typed.spec];
-  return isDeepStrictEqual(present.merge, merge) ? text : yamlOf({ ...present, merge });
+  const parsedDraft = draft && specOf(draft);
+  if (parsedDraft === undefined || 'problems' in parsedDraft) return text;
+  const [current, { merge }] = [specIn(text), parsedDraft.spec];
+  return isDeepStrictEqual(current.merge, merge) ? text : yamlOf({ ...current, merge });
 }
 
 export const operationCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof operations> => ({
   'operations.preview': ({ dir, order: request }, signal) =>
     progressStream<OperationPreview>(async (put, abort) => {
       const workspace = await engine.clusters.of(dir);
-      const yaml = await specFor(workspace, request);
+      const yaml = await buildSpecText(workspace, request);
       const options = { ...(await reachBy(engine, workspace, put, abort)), workspace, spec: specIn(yaml), yaml, request };
       const { steps, warnings, notes } = await planRun(options, { stage: (what) => put({ type: 'doing', what }) }, abort);
       put({ type: 'plan', steps, warnings: [...warnings], notes: [...notes] });
     }, signal),
   'operations.begin': async ({ dir, order: request }) => {
     const workspace = await engine.clusters.of(dir);
-    return beginRun(engine, workspace, { ...request, spec: await specFor(workspace, request), skipped: [] });
+    return beginRun(engine, workspace, { ...request, spec: await buildSpecText(workspace, request), skipped: [] });
   },
-  'operations.replace': async ({ dir, node, by, skipBackup }, signal) => {
+  'operations.replace': async ({ dir, node, by: newHost, skipBackup }, signal) => {
     const workspace = await engine.clusters.of(dir);
-    const { spec, draft } = await withNewHost(workspace, node, by);
-    // the bundle that was deployed, and it must be readable while the lost node can still come back
+    const { spec, draft } = await withNewHost(workspace, node, newHost);
+    // the deployed bundle must be readable; check that while the lost node can still come back
     const deployed = await verifyRequest(workspace);
     if (deployed === undefined) throw new ProblemError(problem('engine.no-package', {}));
     await kubernetesIn(deployed.bundle, signal);
     const successor = { bundle: deployed.bundle, accepted: deployed.accepted, spec };
-    const leave = { operation: 'leave', nodes: [node], gone: 'replaced', skipBackup, successor } satisfies OperationRequest;
+    const removal = { operation: 'leave', nodes: [node], gone: 'replaced', skipBackup, successor } satisfies OperationRequest;
     const afterSuccess = () => beginRun(engine, workspace, { ...deployed, operation: 'deploy', spec, skipped: [] });
-    // if Barque ends between the two runs, the draft has the new host; one that was refused is not kept
+    // save the draft only once the run is admitted, so that it has the new host if Barque exits between the two runs
     const beforeStart = () => workspace.keepDraft(draft);
     return beginRun(
       engine,
       workspace,
-      { ...leave, spec: await specFor(workspace, leave), skipped: [] },
+      { ...removal, spec: await buildSpecText(workspace, removal), skipped: [] },
       { beforeStart, afterSuccess },
     );
   },
-  'operations.rollBack': ({ dir, bundle, ...named }, signal) =>
+  'operations.rollBack': ({ dir, bundle, ...restoreFields }, signal) =>
     progressStream(async (put, abort) => {
       const access = await accessTo(engine, dir, put, abort);
-      const { runs } = await wayBack(access, { operation: 'restore', ordered: nameAt(new Date()), ...named }, bundle, abort);
-      const begin = async ([first, ...later]: WayBack['runs']): Promise<{ run: string } | undefined> =>
+      const { runs } = await wayBack(
+        access,
+        { operation: 'restore', ordered: nameAt(new Date()), ...restoreFields },
+        bundle,
+        abort,
+      );
+      const begin = async ([first, ...rest]: WayBack['runs']): Promise<{ run: string } | undefined> =>
         first &&
         beginRun(
           engine,
           access.workspace,
           { ...first.request, spec: first.yaml, skipped: [] },
-          { afterSuccess: () => begin(later) },
+          { afterSuccess: () => begin(rest) },
         );
       const started = await begin(runs);
       if (started) put({ type: 'started', ...started });

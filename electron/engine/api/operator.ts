@@ -7,7 +7,7 @@ import type { OpenClusters } from './open-clusters.ts';
 import type { PracticeHostsOfWorkspaces } from './practice-hosts.ts';
 import type { Questions } from './questions.ts';
 
-/** The cluster of a workspace with the means to connect to its hosts, whose questions are items of a stream. */
+/** Opens a workspace's cluster with the means to connect to its hosts. Their prompts are sent to `put` as stream items. */
 export async function accessTo(
   engine: { readonly clusters: OpenClusters } & Parameters<typeof reachBy>[0],
   dir: string,
@@ -18,7 +18,7 @@ export async function accessTo(
   return { ...cluster, ...(await reachBy(engine, cluster.workspace, put, signal)) };
 }
 
-/** How to connect to the hosts of a workspace, whose questions are items of a stream. */
+/** Prepares connections to the hosts of a workspace. Their prompts are sent to `put` as stream items. */
 export async function reachBy(
   { questions, practiceHosts }: { readonly questions: Questions; readonly practiceHosts: PracticeHostsOfWorkspaces },
   workspace: Workspace,
@@ -30,25 +30,25 @@ export async function reachBy(
   return openReach(workspace, operator, signal);
 }
 
-/** The operator behind the interface: each question of a host is shown there, and waits for the answer. */
+/** An `Operator` backed by the UI: each prompt of a host is shown there and waits for the answer. */
 export function operatorOf(
   questions: Questions,
   signal: AbortSignal,
-  told: { readonly show: (question: Question) => void; readonly over?: (question: Question) => void },
+  listeners: { readonly show: (question: Question) => void; readonly onClosed?: (question: Question) => void },
   inProcess?: Operator['inProcess'],
 ): Operator {
-  const how = { show: told.show, over: told.over ?? (() => undefined) };
+  const callbacks = { show: listeners.show, onClosed: listeners.onClosed ?? (() => undefined) };
   return {
     given: new Map(),
     askSecret: undefined,
     local: undefined,
     inProcess,
     onFirstContact: async (host, fingerprint, address) =>
-      (await questions.ask({ host, ask: { kind: 'trust', address, fingerprint } }, how, signal)) !== null,
+      (await questions.ask({ host, ask: { kind: 'trust', address, fingerprint } }, callbacks, signal)) !== null,
     ask: async ({ host, instruction, prompts }, abort) => {
       const ask = { kind: 'prompts' as const, instruction, prompts: prompts.map(({ text, echo }) => ({ text, echo })) };
       // without answers the login is refused, as it is with wrong answers
-      return [...((await questions.ask({ host, ask }, how, abort)) ?? prompts.map(() => ''))];
+      return [...((await questions.ask({ host, ask }, callbacks, abort)) ?? prompts.map(() => ''))];
     },
   };
 }

@@ -21,23 +21,23 @@ afterEach(async () => {
   await rm(folder, { recursive: true, force: true });
 });
 
-const heldOpen = async (path: string): Promise<boolean> => {
+const isFileOpen = async (path: string): Promise<boolean> => {
   const files = await readdir('/proc/self/fd');
   const targets = await Promise.all(files.map((file) => readlink(`/proc/self/fd/${file}`).catch(() => '')));
   return targets.includes(path);
 };
 
-test.runIf(process.platform === 'linux')('a preview closes its bundle, however it ends', async () => {
+test.runIf(process.platform === 'linux')('a preview closes its bundle even if it fails', async () => {
   const bundle = join(folder, 'site.barque');
   await writeBundle(bundle, smallBundle(), { signal });
   const { dir } = await engine.api['clusters.create']({ name: 'demo' }, signal);
   await engine.api['clusters.saveDraft']({ dir, draft: { ...emptyDraft('demo'), bundle } }, signal);
   const lease = await takeLease(dir, 'somebody else');
-  const compare = async () => {
+  const preview = async () => {
     const input = { dir, spec: exampleSpec('three-masters-one-worker'), accepted: [] };
     for await (const item of engine.api['plans.preview'](input, signal)) expect(item.type).toBe('doing');
   };
-  await expect(compare()).rejects.toThrow('workspace.held');
-  expect(await heldOpen(bundle)).toBe(false);
+  await expect(preview()).rejects.toThrow('workspace.held');
+  expect(await isFileOpen(bundle)).toBe(false);
   await lease.release();
 });

@@ -11,13 +11,14 @@ import { progressStream } from './feed.ts';
 import { reachBy } from './operator.ts';
 
 /** How much of a plan is sent in one message. */
-const piece = { steps: 20, characters: 200_000 };
+const chunkSize = { steps: 20, characters: 200_000 };
 
-function* piecesOf(text: string): Generator<string> {
-  for (let at = 0; at < text.length; at += piece.characters) yield text.slice(at, at + piece.characters);
+function* splitIntoChunks(text: string): Generator<string> {
+  for (let offset = 0; offset < text.length; offset += chunkSize.characters)
+    yield text.slice(offset, offset + chunkSize.characters);
 }
 
-/** A preview holds the workspace's lease, and a cancelled one may not have returned it yet. */
+/** Queues a preview behind earlier ones: each holds the workspace's lease, and a cancelled one may not have released it yet. */
 export function afterEarlierPreviews(
   { previews }: Pick<EngineState, 'previews'>,
   dir: string,
@@ -25,15 +26,15 @@ export function afterEarlierPreviews(
   preview: () => Promise<void>,
 ): Promise<void> {
   const key = resolve(dir);
-  const mine = (previews.get(key) ?? Promise.resolve()).then(() => {
+  const queued = (previews.get(key) ?? Promise.resolve()).then(() => {
     signal.throwIfAborted();
     return preview();
   });
   previews.set(
     key,
-    mine.catch(() => undefined),
+    queued.catch(() => undefined),
   );
-  return mine;
+  return queued;
 }
 
 export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof plans> => {
@@ -44,17 +45,18 @@ export const planCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, key
     const request = { operation: 'deploy', bundle: await bundleOf(workspace), accepted } as const;
     const { plan, steps, warnings } = await planRun(
       { ...(await reachBy(engine, workspace, put, signal)), workspace, spec, yaml, request },
-      { stage: (what) => put({ type: 'doing', what }), blocked: (all) => put({ type: 'blocked', blockers: [...all] }) },
+      { stage: (what) => put({ type: 'doing', what }), blocked: (blockers) => put({ type: 'blocked', blockers: [...blockers] }) },
       signal,
     );
     const practice = workspace.cluster.practice === true;
     const markdown = runbookMarkdown({ name: plan.cluster, practice }, steps, language);
     const shell = runbookShell(plan, language, steps, practice);
-    for (let at = 0; at < steps.length; at += piece.steps) put({ type: 'steps', steps: steps.slice(at, at + piece.steps) });
-    for (const text of piecesOf(markdown)) put({ type: 'runbook', format: 'markdown', text });
-    for (const text of piecesOf(shell)) put({ type: 'runbook', format: 'shell', text });
-    const whole = input.piecesOnly ? { steps: [], markdown: '', shell: '' } : { steps, markdown, shell };
-    put({ type: 'plan', warnings: [...warnings], ...whole });
+    for (let offset = 0; offset < steps.length; offset += chunkSize.steps)
+      put({ type: 'steps', steps: steps.slice(offset, offset + chunkSize.steps) });
+    for (const text of splitIntoChunks(markdown)) put({ type: 'runbook', format: 'markdown', text });
+    for (const text of splitIntoChunks(shell)) put({ type: 'runbook', format: 'shell', text });
+    const fullPlan = input.piecesOnly ? { steps: [], markdown: '', shell: '' } : { steps, markdown, shell };
+    put({ type: 'plan', warnings: [...warnings], ...fullPlan });
   };
 
   return {

@@ -6,9 +6,9 @@ import { type PracticeHosts, restorePracticeHosts, startPracticeHosts } from '..
 import type { Transport } from '../ssh/transport.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-/** An SSH handshake takes some 90 ms. With more practice hosts than this they are reached without SSH. */
-const mostOverSsh = 100;
-const spares = 3;
+/** An SSH handshake takes about 90 ms, so more practice hosts than this are reached in-process instead. */
+const maxHostsOverSsh = 100;
+const spareCount = 3;
 
 /** The practice hosts of all workspaces that have some. They start when they are first needed and run until the engine ends. */
 export class PracticeHostsOfWorkspaces {
@@ -21,28 +21,34 @@ export class PracticeHostsOfWorkspaces {
     size: Pick<Parameters<typeof startPracticeHosts>[0], 'masters' | 'workers' | 'speed'>,
     signal: AbortSignal,
   ): Promise<PracticeHosts> {
-    const started = startPracticeHosts({ dir: folderOf(workspace), ...size, spares }, signal).then(withUpgradeBundle);
+    const started = startPracticeHosts({ dir: practiceDirectory(workspace), ...size, spares: spareCount }, signal).then(
+      withUpgradeBundle,
+    );
     this.#byWorkspace.set(workspace.dir, started);
     started.catch(() => this.#byWorkspace.delete(workspace.dir));
     return started;
   }
 
-  /** Starts the practice hosts of an existing workspace again. @throws {ProblemError} `engine.practice-over` */
+  /**
+   * Returns the practice hosts of an existing workspace, restarting them if needed. @throws {ProblemError} `engine.practice-over`
+   */
   async of(workspace: Workspace): Promise<PracticeHosts> {
-    const hosts = await this.#ifAny(workspace);
+    const hosts = await this.#restore(workspace);
     if (hosts === undefined) throw new ProblemError(problem('engine.practice-over', {}));
     return hosts;
   }
 
-  /** Makes sure that the practice hosts of a workspace run; returns a way to reach them if that is not SSH. */
+  /** Ensures that a workspace's practice hosts are running. Returns their in-process transports if SSH is not used. */
   async reachable(workspace: Workspace): Promise<((host: string) => Transport | undefined) | undefined> {
     if (workspace.cluster.practice !== true) return undefined;
     const hosts = await this.of(workspace);
-    if (hosts.all.length <= mostOverSsh) return undefined;
-    // a node that was replaced has its name, and another host
-    const own = new Map(hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress]));
+    if (hosts.all.length <= maxHostsOverSsh) return undefined;
+    // a replaced node keeps its name but has another host
+    const addressByName = new Map(hosts.all.map(({ name, nodeAddress }) => [name, nodeAddress]));
     const rows = (await workspace.readDraft())?.nodes ?? [];
-    const names = new Set(rows.filter(({ name, nodeAddress }) => own.get(name) === nodeAddress).map(({ name }) => name));
+    const names = new Set(
+      rows.filter(({ name, nodeAddress }) => addressByName.get(name) === nodeAddress).map(({ name }) => name),
+    );
     return (host) => (names.has(host) ? hosts.transport(host) : undefined);
   }
 
@@ -56,11 +62,11 @@ export class PracticeHostsOfWorkspaces {
     await Promise.allSettled([...this.#byWorkspace.values()].map(async (hosts) => (await hosts)?.close()));
   }
 
-  #ifAny(workspace: Workspace): Promise<PracticeHosts | undefined> {
+  #restore(workspace: Workspace): Promise<PracticeHosts | undefined> {
     if (workspace.cluster.practice !== true) return Promise.resolve(undefined);
-    const known = this.#byWorkspace.get(workspace.dir);
-    if (known !== undefined) return known;
-    const restored = restorePracticeHosts(folderOf(workspace), this.#closing.signal, spares).then(
+    const cached = this.#byWorkspace.get(workspace.dir);
+    if (cached !== undefined) return cached;
+    const restored = restorePracticeHosts(practiceDirectory(workspace), this.#closing.signal, spareCount).then(
       (hosts) => hosts && withUpgradeBundle(hosts),
     );
     this.#byWorkspace.set(workspace.dir, restored);
@@ -69,7 +75,7 @@ export class PracticeHostsOfWorkspaces {
   }
 }
 
-const folderOf = ({ dir }: Workspace): string => join(dir, 'practice');
+const practiceDirectory = ({ dir }: Workspace): string => join(dir, 'practice');
 
 async function withUpgradeBundle(hosts: PracticeHosts): Promise<PracticeHosts> {
   try {

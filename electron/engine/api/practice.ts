@@ -8,40 +8,40 @@ import type { EngineState } from './engine-state.ts';
 import { clusterSummary } from './run-history.ts';
 
 export const practiceCalls = (engine: EngineState): Pick<Calls<AbortSignal>, keyof typeof practice> => {
-  const hostsOf = async (dir: string) => engine.practiceHosts.of(await engine.clusters.of(dir));
+  const getHosts = async (dir: string) => engine.practiceHosts.of(await engine.clusters.of(dir));
   return {
     'practice.start': async ({ purpose, ...size }, signal) => {
-      const typed = newDraft('practice', purpose);
-      const workspace = await createCluster(engine, typed, undefined, true);
+      const draft = newDraft('practice', purpose);
+      const workspace = await createCluster(engine, draft, undefined, true);
       const { spec, bundle, credentials } = await engine.practiceHosts.start(workspace, size, signal);
       await workspace.vault.set(credentials.secret, credentials.password);
-      await workspace.keepDraft({ ...typed, ...draftOf(spec), name: workspace.cluster.name, bundle });
+      await workspace.keepDraft({ ...draft, ...draftOf(spec), name: workspace.cluster.name, bundle });
       return clusterSummary(workspace, engine.runs);
     },
     'practice.hosts': async ({ dir }) => {
-      const { all, spares } = await hostsOf(dir);
-      return [...all, ...spares].map(({ name, address, port, nodeAddress }, at) => ({
+      const { all, spares } = await getHosts(dir);
+      return [...all, ...spares].map(({ name, address, port, nodeAddress }, index) => ({
         name,
         address,
         port,
         nodeAddress,
-        isSpare: at >= all.length,
+        isSpare: index >= all.length,
       }));
     },
-    'practice.faults': async ({ dir }) => [...(await hostsOf(dir)).faults()],
+    'practice.faults': async ({ dir }) => [...(await getHosts(dir)).faults()],
     'practice.inject': async ({ dir, host, fault }) => {
-      (await hostsOf(dir)).inject(host, fault);
+      (await getHosts(dir)).inject(host, fault);
       return {};
     },
     'practice.damage': async ({ dir, masters, host }) => {
-      const { harm } = await hostsOf(dir);
+      const { harm } = await getHosts(dir);
       for (const master of masters)
         for (const pod of ['keepalived', 'kube-scheduler']) harm(master).removeFile(`${layout.staticPods}/${pod}.yaml`);
       harm(host).disableUnit(layout.kubeletUnit);
       return {};
     },
     'practice.mend': async ({ dir, host, fault }) => {
-      (await hostsOf(dir)).mend(host, fault);
+      (await getHosts(dir)).mend(host, fault);
       return {};
     },
   };

@@ -12,29 +12,29 @@ export class Questions {
   constructor(readonly onAsked: () => void = () => undefined) {}
 
   /**
-   * Shows a question with `show` and waits for the answer; `null` if the operator declined. `over` is called when the question is
+   * Shows a question with `show` and waits for the answer; `null` if the operator declined. `onClosed` is called when the question is
    * closed.
    * @throws the signal's reason if it was aborted
    */
   async ask(
     question: Omit<Question, 'id'>,
-    { show, over }: { readonly show: (question: Question) => void; readonly over: (question: Question) => void },
+    { show, onClosed }: { readonly show: (question: Question) => void; readonly onClosed: (question: Question) => void },
     signal: AbortSignal,
   ): Promise<Answer> {
     signal.throwIfAborted();
-    const asked = { id: randomUUID(), ...question };
-    let stop = (): void => undefined;
+    const pending = { id: randomUUID(), ...question };
+    let removeAbortListener = (): void => undefined;
     try {
       return await new Promise<Answer>((resolve, reject) => {
-        this.#open.set(asked.id, resolve);
-        stop = onAbort(signal, reject);
-        show(asked);
+        this.#open.set(pending.id, resolve);
+        removeAbortListener = onAbort(signal, reject);
+        show(pending);
         this.onAsked();
       });
     } finally {
-      stop();
-      this.#open.delete(asked.id);
-      over(asked);
+      removeAbortListener();
+      this.#open.delete(pending.id);
+      onClosed(pending);
     }
   }
 

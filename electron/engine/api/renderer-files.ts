@@ -1,10 +1,10 @@
 import { extname } from 'node:path';
 
-/** A file of the interface, held in memory, so that requests never reach the file system. */
+/** A file of the UI, held in memory, so that requests never reach the file system. */
 export interface Served {
   readonly content: Buffer;
   readonly type: string;
-  /** Whether its name contains a hash of its content, so that it can be cached. */
+  /** Whether its name contains a content hash, so that it can be cached forever. */
   readonly lasting: boolean;
 }
 
@@ -19,7 +19,7 @@ const types: Readonly<Record<string, string>> = {
   '.docx': 'application/vnd.openxmlformats-officedocument.wordprocessingml.document',
 };
 
-/** The Content-Security-Policy of the interface, whoever serves it. @param connect what its page may connect to */
+/** The Content-Security-Policy of the UI, whoever serves it. @param connect what its page may connect to */
 export const contentPolicy = (connect: string): string =>
   [
     "default-src 'none'",
@@ -33,7 +33,7 @@ export const contentPolicy = (connect: string): string =>
     "frame-ancestors 'none'",
   ].join('; ');
 
-/** The files of the interface by their URL paths: all those with a known type. */
+/** The files of the UI by their URL paths: all those with a known type. */
 export function rendererFiles(files: ReadonlyMap<string, Buffer>): ReadonlyMap<string, Served> {
   const served = [...files].flatMap(([name, content]) => {
     const type = types[extname(name)];

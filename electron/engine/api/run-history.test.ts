@@ -20,33 +20,33 @@ afterEach(() => rm(home, { recursive: true }));
 
 type Outcome = Extract<RunEvent, { type: 'run-finished' }>['outcome'];
 
-/** A run with a journal; without an outcome it was interrupted. */
-async function ran(outcome?: Outcome): Promise<void> {
+/** Writes the journal of a run; without an outcome, the run was interrupted. */
+async function recordRun(outcome?: Outcome): Promise<void> {
   const journal = await openJournal(workspace.journalOf(await workspace.newRun()), (text) => text);
   journal.append({ at: 1_767_340_800_000, type: 'run-started', run: 'r', cluster: 'demo', steps: [] });
   if (outcome !== undefined) journal.append({ at: 1_767_340_805_000, type: 'run-finished', outcome, problems: [] });
   await journal.close();
 }
-const told = async () => {
+const readStage = async () => {
   const { stage, stands } = await clusterSummary(workspace, new LiveRuns());
   return { stage, stands };
 };
 
-test('a cluster exists from its first successful run on, even if later runs fail', async () => {
-  expect(await told()).toEqual({ stage: 'draft', stands: false });
-  await ran('failed');
-  expect(await told()).toEqual({ stage: 'failed', stands: false });
-  await ran('success');
-  expect(await told()).toEqual({ stage: 'finished', stands: true });
-  await ran('cancelled');
-  expect(await told()).toEqual({ stage: 'interrupted', stands: true });
-  await ran();
-  expect(await told()).toEqual({ stage: 'interrupted', stands: true });
-  await ran('failed');
-  expect(await told()).toEqual({ stage: 'failed', stands: true });
+test('a cluster counts as deployed from its first successful run on, even if later runs fail', async () => {
+  expect(await readStage()).toEqual({ stage: 'draft', stands: false });
+  await recordRun('failed');
+  expect(await readStage()).toEqual({ stage: 'failed', stands: false });
+  await recordRun('success');
+  expect(await readStage()).toEqual({ stage: 'finished', stands: true });
+  await recordRun('cancelled');
+  expect(await readStage()).toEqual({ stage: 'interrupted', stands: true });
+  await recordRun();
+  expect(await readStage()).toEqual({ stage: 'interrupted', stands: true });
+  await recordRun('failed');
+  expect(await readStage()).toEqual({ stage: 'failed', stands: true });
 });
 
-test('a summary tells of a registry on the masters only once there is one', async () => {
+test('a summary reports a registry on the masters only after it was deployed', async () => {
   const practice = await practise(1, 0, 1000, 'memory');
   onTestFinished(() => practice.close());
   const ownRegistry = async () => (await clusterSummary(practice.workspace, new LiveRuns())).ownRegistry;

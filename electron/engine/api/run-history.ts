@@ -17,24 +17,24 @@ import { conditionOf } from '../workspace/condition.ts';
 /** A summary of a run; undefined if it ended before its first event. */
 async function runSummary(workspace: Workspace, run: string, runs: LiveRuns): Promise<RunSummary | undefined> {
   const ends = await journalEnds(workspace.journalOf(run));
-  const going = runs.of(workspace.dir, run);
-  // another Barque, such as the command line, may work on it
-  const live = going !== undefined || (ends?.end === undefined && (await isInProgress(workspace.dir, run)));
+  const localRun = runs.of(workspace.dir, run);
+  // another process, such as the CLI, may be running it
+  const live = localRun !== undefined || (ends?.end === undefined && (await isInProgress(workspace.dir, run)));
   // a damaged request must not prevent the runs from being listed
-  const request = going?.request ?? (await readRunRequest(workspace, run).catch(() => undefined));
-  const named = { id: run, ...(request && runNameOf(request)) };
-  if (ends === undefined) return live ? { ...named, startedAt: timeOfRun(run), live } : undefined;
+  const request = localRun?.request ?? (await readRunRequest(workspace, run).catch(() => undefined));
+  const identity = { id: run, ...(request && runNameOf(request)) };
+  if (ends === undefined) return live ? { ...identity, startedAt: timeOfRun(run), live } : undefined;
   const { startedAt, end } = ends;
   return {
-    ...named,
+    ...identity,
     startedAt,
     live,
     ...(end === undefined ? {} : { finishedAt: end.at, outcome: end.outcome, ...(end.skipped && { skipped: [...end.skipped] }) }),
   };
 }
 
-/** What a deployment was started with. A damaged request must not prevent the cluster from being shown. */
-async function requestedBy(workspace: Workspace, run: string): Promise<NonNullable<ClusterSummary['run']>['ordered']> {
+/** The settings revision and bundle that a deployment was started with. A damaged request must not hide the cluster. */
+async function readRequestedSettings(workspace: Workspace, run: string): Promise<NonNullable<ClusterSummary['run']>['ordered']> {
   const request = await readRunRequest(workspace, run).catch(() => undefined);
   if (request?.operation !== 'deploy') return undefined;
   const parsed = parseSpec(request.spec, 'stored');
@@ -57,25 +57,27 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
     latest = await runSummary(workspace, run, runs);
     if (latest !== undefined) break;
   }
-  const ordered =
-    latest === undefined || latest.live || latest.outcome === 'success' ? undefined : await requestedBy(workspace, latest.id);
-  const stands = await wasFinished(workspace);
-  const found = await conditionOf(workspace).catch(() => undefined);
+  const requested =
+    latest === undefined || latest.live || latest.outcome === 'success'
+      ? undefined
+      : await readRequestedSettings(workspace, latest.id);
+  const isDeployed = await wasFinished(workspace);
+  const storedCondition = await conditionOf(workspace).catch(() => undefined);
   // a run in progress is not unfinished
-  const condition = latest?.live === true ? undefined : found;
+  const condition = latest?.live === true ? undefined : storedCondition;
   const isEnded = latest !== undefined && (await hasEndedCluster(workspace, latest.id));
-  const health = stands ? await readLastCheck(workspace) : undefined;
+  const health = isDeployed ? await readLastCheck(workspace) : undefined;
   return {
     dir,
     uid: cluster.uid,
     name: cluster.name,
     created: cluster.created,
     practice: cluster.practice === true,
-    stage: latest !== undefined && !isEnded ? stageOf(latest) : stands ? 'finished' : await stageBefore(workspace),
-    stands,
+    stage: latest !== undefined && !isEnded ? stageOf(latest) : isDeployed ? 'finished' : await stageWithoutRuns(workspace),
+    stands: isDeployed,
     ...(condition && { condition }),
     ...(health && { health }),
-    ...(stands && (await readRecord(dir))?.spec.registry?.kind === 'cluster' && { ownRegistry: true as const }),
+    ...(isDeployed && (await readRecord(dir))?.spec.registry?.kind === 'cluster' && { ownRegistry: true as const }),
     ...(latest === undefined
       ? {}
       : {
@@ -88,14 +90,14 @@ export async function clusterSummary(workspace: Workspace, runs: LiveRuns): Prom
             startedAt: latest.startedAt,
             ...(latest.outcome === undefined ? {} : { outcome: latest.outcome }),
             ...(runs.of(dir, latest.id)?.paused === true && { paused: true }),
-            ...(ordered && { ordered }),
+            ...(requested && { ordered: requested }),
           },
         }),
   };
 }
 
 /** The purpose of a workspace without runs. A damaged draft must not prevent the list from being shown. */
-async function stageBefore(workspace: Workspace): Promise<Stage> {
+async function stageWithoutRuns(workspace: Workspace): Promise<Stage> {
   const draft = await workspace.readDraft().catch(() => undefined);
   return draft?.purpose ?? 'draft';
 }

@@ -16,19 +16,19 @@ import type { LiveRun } from './live-run.ts';
 import { runHistory } from './run-history.ts';
 import { finishedEarlier, withSteps } from '../workspace/journal/earlier-attempts.ts';
 
-/** How many indexes are kept. An index of a journal with millions of lines takes some MB, and people look at one or two runs. */
-const most = 4;
+/** How many log indexes are cached. One for a journal with millions of lines takes a few MB, and users view one or two runs. */
+const maxCachedLogs = 4;
 
 /** The logs of runs that are being viewed; the least recently used one is dropped. */
 class StepLogs {
   readonly #logs = new Map<string, StepLog>();
 
-  of(journal: string): StepLog {
+  get(journal: string): StepLog {
     const log = this.#logs.get(journal) ?? new StepLog(journal);
     this.#logs.delete(journal);
     this.#logs.set(journal, log);
     const [oldest] = this.#logs;
-    if (oldest !== undefined && this.#logs.size > most) {
+    if (oldest !== undefined && this.#logs.size > maxCachedLogs) {
       this.#logs.delete(oldest[0]);
       void oldest[1].close();
     }
@@ -42,27 +42,28 @@ class StepLogs {
 }
 
 /** The time between two batches of events, in ms: about thirty a second. */
-const pace = 33;
+const batchIntervalMs = 33;
 /** How often the journal of another process's run is read, in ms. */
-const lookAgain = 500;
+const pollIntervalMs = 500;
 
 export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof runs> => {
   const { clusters, runs: live, closing } = engine;
   const logs = new StepLogs();
   closing.push(() => logs.close());
 
-  const journalOf = async (dir: string, run: string): Promise<string> => {
+  const resolveJournal = async (dir: string, run: string): Promise<string> => {
     const workspace = await clusters.of(dir);
     // a value that is not a run's id could be a path to another directory
     if (!runIdPattern.test(run)) throw new ProblemError(problem('engine.not-understood', { call: 'runs', issues: ['run'] }));
     return workspace.journalOf(run);
   };
-  const liveRun = async (dir: string, run: string): Promise<LiveRun | undefined> => live.of((await clusters.of(dir)).dir, run);
+  const findLiveRun = async (dir: string, run: string): Promise<LiveRun | undefined> =>
+    live.of((await clusters.of(dir)).dir, run);
   /** Undefined if the run has ended. @throws {ProblemError} `workspace.held` if another process runs it, which cannot be controlled from here */
-  const ownRun = async (dir: string, run: string): Promise<LiveRun | undefined> => {
-    const own = await liveRun(dir, run);
-    if (own === undefined && (await isInProgress(dir, run))) await refuseHeld(dir);
-    return own;
+  const findControllableRun = async (dir: string, run: string): Promise<LiveRun | undefined> => {
+    const localRun = await findLiveRun(dir, run);
+    if (localRun === undefined && (await isInProgress(dir, run))) await refuseHeld(dir);
+    return localRun;
   };
 
   return {
@@ -88,10 +89,10 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
       return beginRun(engine, workspace, { ...request, spec: yaml, skipped }, { timeoutFactor });
     },
     'runs.follow': async function* ({ dir, run, withEarlier = false }, signal) {
-      const journal = await journalOf(dir, run);
-      const live = await liveRun(dir, run);
+      const journal = await resolveJournal(dir, run);
+      const live = await findLiveRun(dir, run);
       const earlier = withEarlier ? await finishedEarlier(await clusters.of(dir), run, signal) : [];
-      const items = live ? followed(journal, live, signal) : followedFrom(journal, () => isInProgress(dir, run), signal);
+      const items = live ? followLiveRun(journal, live, signal) : followJournal(journal, () => isInProgress(dir, run), signal);
       for await (const item of items)
         yield item.type === 'events' && earlier.length > 0
           ? { ...item, events: item.events.flatMap((event) => withSteps(event, earlier)) }
@@ -99,54 +100,51 @@ export const runCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyo
     },
     'runs.list': async ({ dir }) => runHistory(await clusters.of(dir), live),
     'runs.pause': async ({ dir, run }) => {
-      (await ownRun(dir, run))?.pause();
+      (await findControllableRun(dir, run))?.pause();
       return {};
     },
     'runs.continue': async ({ dir, run }) => {
-      (await ownRun(dir, run))?.continue();
+      (await findControllableRun(dir, run))?.continue();
       return {};
     },
     'runs.cancel': async ({ dir, run }) => {
-      (await ownRun(dir, run))?.cancel();
+      (await findControllableRun(dir, run))?.cancel();
       return {};
     },
     'runs.log': async ({ dir, run, step, from, count }, signal) => {
-      const { total, lines } = await logs.of(await journalOf(dir, run)).page(step, from, count, signal);
+      const { total, lines } = await logs.get(await resolveJournal(dir, run)).page(step, from, count, signal);
       return { total, lines: [...lines] };
     },
   };
 };
 
-/**
- * The events of a run from its beginning, continuing while it runs. State that is not in events is sent at once and with each
- * change.
- */
-async function* followed(path: string, live: LiveRun, signal: AbortSignal): AsyncGenerator<Followed, undefined> {
+/** Streams a run's events from its beginning until it ends. State that is not in events is sent first and on each change. */
+async function* followLiveRun(path: string, live: LiveRun, signal: AbortSignal): AsyncGenerator<Followed, undefined> {
   const journal = new JournalFollower(path);
-  const told = { paused: false, doing: '', questions: new Set<string>() };
+  const sent = { paused: false, doing: '', questions: new Set<string>() };
   try {
     for (;;) {
       signal.throwIfAborted();
       // checked before the journal is read, so that the last events are not missed
-      const { over } = live;
+      const { over: hasEnded } = live;
       const changed = live.next(signal);
-      yield* notices(live, told);
+      yield* stateChanges(live, sent);
       for (let events = await journal.next(); events !== undefined; events = await journal.next()) {
         signal.throwIfAborted();
         yield { type: 'events', events };
-        if (!live.over) await sleep(pace, undefined, { signal });
+        if (!live.over) await sleep(batchIntervalMs, undefined, { signal });
       }
-      if (over) return;
+      if (hasEnded) return;
       await changed;
-      await sleep(pace, undefined, { signal });
+      await sleep(batchIntervalMs, undefined, { signal });
     }
   } finally {
     await journal.close();
   }
 }
 
-/** The events of a run that has ended, or that another process carries out. */
-async function* followedFrom(
+/** Streams the events of a run that has ended or that another process is running. */
+async function* followJournal(
   path: string,
   isInProgress: () => Promise<boolean>,
   signal: AbortSignal,
@@ -155,34 +153,34 @@ async function* followedFrom(
   try {
     for (;;) {
       signal.throwIfAborted();
-      const goesOn = await isInProgress();
+      const isRunning = await isInProgress();
       for (let events = await journal.next(); events !== undefined; events = await journal.next()) {
         signal.throwIfAborted();
         yield { type: 'events', events };
       }
-      if (!goesOn) return;
-      await sleep(lookAgain, undefined, { signal });
+      if (!isRunning) return;
+      await sleep(pollIntervalMs, undefined, { signal });
     }
   } finally {
     await journal.close();
   }
 }
 
-function* notices(
+function* stateChanges(
   live: LiveRun,
-  told: { paused: boolean; doing: string; questions: Set<string> },
+  sent: { paused: boolean; doing: string; questions: Set<string> },
 ): Generator<Followed, undefined> {
-  if (live.paused !== told.paused) {
-    told.paused = live.paused;
+  if (live.paused !== sent.paused) {
+    sent.paused = live.paused;
     yield { type: 'paused', paused: live.paused };
   }
-  if (live.doing !== undefined && live.doing !== told.doing) {
-    told.doing = live.doing;
+  if (live.doing !== undefined && live.doing !== sent.doing) {
+    sent.doing = live.doing;
     yield { type: 'doing', what: live.doing };
   }
   for (const question of live.asking) {
-    if (told.questions.has(question.id)) continue;
-    told.questions.add(question.id);
+    if (sent.questions.has(question.id)) continue;
+    sent.questions.add(question.id);
     yield { type: 'question', question };
   }
 }

@@ -19,24 +19,24 @@ import { problem, type Problem, ProblemError } from '../../../shared/problems/pr
  * every answer is validated. An invalid message closes the port.
  */
 export function serve(api: EngineApi<AbortSignal>, port: Port): void {
-  const open = new Map<number, Question>();
+  const open = new Map<number, PendingRequest>();
   const send = (message: FromEngine) => port.send(message);
   port.onClose(() => {
-    for (const question of open.values()) question.abort();
+    for (const request of open.values()) request.abort();
   });
   port.onMessage((raw) => {
-    const read = fromRenderer.safeParse(raw);
-    if (!read.success) {
+    const parsed = fromRenderer.safeParse(raw);
+    if (!parsed.success) {
       port.close();
       return;
     }
-    const message = read.data;
+    const message = parsed.data;
     switch (message.type) {
       case 'cancel':
         open.get(message.id)?.abort();
         return;
       case 'took':
-        open.get(message.id)?.took();
+        open.get(message.id)?.acknowledge();
         return;
       case 'ask': {
         const { id, name, input } = message;
@@ -44,11 +44,11 @@ export function serve(api: EngineApi<AbortSignal>, port: Port): void {
           port.close();
           return;
         }
-        const question = new Question();
-        open.set(id, question);
-        void answered(api, name, input, question, (output) => send({ type: 'item', id, output })).then((last) => {
+        const request = new PendingRequest();
+        open.set(id, request);
+        void handleRequest(api, name, input, request, (output) => send({ type: 'item', id, output })).then((final) => {
           open.delete(id);
-          if (!question.signal.aborted) send({ id, ...last });
+          if (!request.signal.aborted) send({ id, ...final });
         });
       }
     }
@@ -56,54 +56,54 @@ export function serve(api: EngineApi<AbortSignal>, port: Port): void {
 }
 
 /** A request that is being answered: whether it was cancelled, and how many items of its stream are unacknowledged. */
-class Question {
-  readonly #aborting = new AbortController();
-  #underWay = 0;
-  #room: (() => void) | undefined;
+class PendingRequest {
+  readonly #controller = new AbortController();
+  #inFlight = 0;
+  #wake: (() => void) | undefined;
 
   get signal(): AbortSignal {
-    return this.#aborting.signal;
+    return this.#controller.signal;
   }
 
   abort(): void {
-    this.#aborting.abort();
-    this.#room?.();
+    this.#controller.abort();
+    this.#wake?.();
   }
 
-  took(): void {
-    this.#underWay = Math.max(0, this.#underWay - 1);
-    this.#room?.();
+  acknowledge(): void {
+    this.#inFlight = Math.max(0, this.#inFlight - 1);
+    this.#wake?.();
   }
 
   /** Resolves when one more item may be sent, or at once if the request was aborted. */
-  async room(): Promise<void> {
-    while (this.#underWay >= itemsUnderWay && !this.signal.aborted) {
-      await new Promise<void>((resolve) => (this.#room = resolve));
+  async waitForCapacity(): Promise<void> {
+    while (this.#inFlight >= itemsUnderWay && !this.signal.aborted) {
+      await new Promise<void>((resolve) => (this.#wake = resolve));
     }
-    this.#underWay += 1;
+    this.#inFlight += 1;
   }
 }
 
-type Last =
+type FinalMessage =
   | { readonly type: 'answer'; readonly output: unknown }
   | { readonly type: 'end' }
   | { readonly type: 'problems'; readonly problems: [Problem, ...Problem[]] };
 
 /** Calls the engine and sends the result; never rejects. */
-async function answered(
+async function handleRequest(
   api: EngineApi<AbortSignal>,
   name: string,
   input: unknown,
-  question: Question,
-  item: (output: unknown) => void,
-): Promise<Last> {
+  request: PendingRequest,
+  sendItem: (output: unknown) => void,
+): Promise<FinalMessage> {
   try {
-    if (isCallName(name)) return { type: 'answer', output: await call(api, name, input, question.signal) };
+    if (isCallName(name)) return { type: 'answer', output: await call(api, name, input, request.signal) };
     if (!isStreamName(name)) throw notUnderstood(name, ['no such question']);
-    await stream(api, name, input, question, item);
+    await stream(api, name, input, request, sendItem);
     return { type: 'end' };
   } catch (error) {
-    const [first, ...more] = problemsOf(name, error);
+    const [first, ...more] = toProblems(name, error);
     return { type: 'problems', problems: [first, ...more] };
   }
 }
@@ -114,41 +114,41 @@ async function call<N extends CallName>(
   input: unknown,
   signal: AbortSignal,
 ): Promise<Output<N>> {
-  return schemas[name].output.parse(await api[name](asked(name, input), signal));
+  return schemas[name].output.parse(await api[name](parseInput(name, input), signal));
 }
 
 async function stream<N extends StreamName>(
   api: Streams<AbortSignal>,
   name: N,
   input: unknown,
-  question: Question,
-  item: (output: Output<N>) => void,
+  request: PendingRequest,
+  sendItem: (output: Output<N>) => void,
 ): Promise<void> {
   const { output } = schemas[name];
-  for await (const next of api[name](asked(name, input), question.signal)) {
+  for await (const next of api[name](parseInput(name, input), request.signal)) {
     const parsed = output.parse(next);
-    await question.room();
-    if (question.signal.aborted) return;
-    item(parsed);
+    await request.waitForCapacity();
+    if (request.signal.aborted) return;
+    sendItem(parsed);
   }
 }
 
 /** @throws {ProblemError} `engine.not-understood` */
-function asked<N extends Name>(name: N, input: unknown): Input<N> {
-  const read = schemas[name].input.safeParse(input);
-  if (read.success) return read.data;
-  // never repeat the value: it may be a secret
+function parseInput<N extends Name>(name: N, input: unknown): Input<N> {
+  const parsed = schemas[name].input.safeParse(input);
+  if (parsed.success) return parsed.data;
+  // never echo the value: it may be a secret
   throw notUnderstood(
     name,
-    read.error.issues.slice(0, 5).map((issue) => `${issue.path.join('.')}: ${issue.code}`),
+    parsed.error.issues.slice(0, 5).map((issue) => `${issue.path.join('.')}: ${issue.code}`),
   );
 }
 
 const notUnderstood = (call: string, issues: readonly string[]) =>
   new ProblemError(problem('engine.not-understood', { call, issues }));
 
-/** Only problems are sent to the interface; any other exception is a bug in Barque. */
-function problemsOf(call: string, error: unknown): ProblemError['problems'] {
+/** Only problems are sent to the UI; any other exception is a bug in Barque. */
+function toProblems(call: string, error: unknown): ProblemError['problems'] {
   if (error instanceof ProblemError) return error.problems;
   const reason = (error instanceof Error ? error.message : String(error)).slice(0, 500);
   return [problem('engine.fault', { call, reason })];

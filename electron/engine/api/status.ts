@@ -10,31 +10,31 @@ import { progressStream } from './feed.ts';
 import { accessTo } from './operator.ts';
 import { readNodeDetails, readServiceLog } from '../use-cases/node-details.ts';
 
-type Seen = Output<'status.look'>;
+type StatusItem = Output<'status.look'>;
 
 export const statusCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof status> => {
-  const watches = new Map<string, Watch<Seen>>();
-  const begin = (dir: string) =>
-    new Watch<Seen>(
-      async (tell, signal) => {
-        const { workspace, reach } = await accessTo(engine, dir, tell, signal);
+  const watches = new Map<string, Watch<StatusItem>>();
+  const startWatch = (dir: string) =>
+    new Watch<StatusItem>(
+      async (emit, signal) => {
+        const { workspace, reach } = await accessTo(engine, dir, emit, signal);
         const observer = await clusterObserver(workspace, reach, () => engine.runs.of(workspace.dir) !== undefined);
         return {
           ...observer,
           look: async (abort) => {
-            const seen = await observer.look(abort);
-            await saveLastCheck(workspace, seen);
-            return seen;
+            const current = await observer.look(abort);
+            await saveLastCheck(workspace, current);
+            return current;
           },
         };
       },
-      (seen) => ({ type: 'status', status: seen }),
+      (current) => ({ type: 'status', status: current }),
     );
   return {
     'status.look': ({ dir }, signal) =>
-      progressStream<Seen>(async (put, abort) => {
-        const known = watches.get(dir);
-        const watch = known === undefined || known.isOver ? begin(dir) : known;
+      progressStream<StatusItem>(async (put, abort) => {
+        const existing = watches.get(dir);
+        const watch = existing === undefined || existing.isOver ? startWatch(dir) : existing;
         watches.set(dir, watch);
         try {
           await watch.follow(put, abort);

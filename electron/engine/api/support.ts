@@ -6,15 +6,15 @@ import type { EngineState } from './engine-state.ts';
 import { progressStream } from './feed.ts';
 import { reachBy } from './operator.ts';
 
-type Told = Output<'support.make'>;
+type SupportItem = Output<'support.make'>;
 
 export const supportCalls = (engine: EngineState): Pick<EngineApi<AbortSignal>, keyof typeof support> => ({
   'support.make': ({ dir, hideAddresses }, signal) =>
-    progressStream<Told>(async (put, abort) => {
+    progressStream<SupportItem>(async (put, abort) => {
       const workspace = await engine.clusters.of(dir);
       const spec = await optionalSpec(presentSpec(workspace));
       const { reach } = await reachBy(engine, workspace, put, abort);
-      const made = await createSupportBundle({ workspace, spec, reach }, { hideAddresses, version: engine.version }, abort);
-      put({ type: 'made', ...made, unreachable: [...made.unreachable] });
+      const bundle = await createSupportBundle({ workspace, spec, reach }, { hideAddresses, version: engine.version }, abort);
+      put({ type: 'made', ...bundle, unreachable: [...bundle.unreachable] });
     }, signal),
 });

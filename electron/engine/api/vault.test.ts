@@ -22,29 +22,29 @@ afterEach(async () => {
 });
 
 /** A simulated keyring whose output is useless on another machine. */
-function system(): KeyProtector {
-  const kept = new Map<string, Uint8Array>();
+function fakeKeyring(): KeyProtector {
+  const keys = new Map<string, Uint8Array>();
   return {
     name: 'keychain',
     protect: (key) => {
       const name = randomBytes(8);
-      kept.set(name.toString('hex'), Uint8Array.from(key));
+      keys.set(name.toString('hex'), Uint8Array.from(key));
       return Promise.resolve(name);
     },
     recover: (name) => {
-      const key = kept.get(Buffer.from(name).toString('hex'));
+      const key = keys.get(Buffer.from(name).toString('hex'));
       return key ? Promise.resolve(key) : Promise.reject(new Error('not here'));
     },
   };
 }
 
-function opened(systemProtector?: KeyProtector) {
+function openApi(systemProtector?: KeyProtector) {
   const [home, config] = [join(folder, 'home'), join(folder, 'config')];
   const engine = openEngine({ host: 'desktop', version: '0.0.0', home, config, systemProtector: () => systemProtector });
   engines.push(engine);
   return engine.api;
 }
-const protectedCluster = async (api: Engine['api']) => {
+const createProtectedCluster = async (api: Engine['api']) => {
   const { dir } = await api['clusters.create']({ name: 'demo' }, signal);
   await api['secrets.set']({ dir, name: 'ssh', value: 'hunter22' }, signal);
   await api['vault.protect']({ dir, passphrase: 'three masts and a mizzen' }, signal);
@@ -53,45 +53,45 @@ const protectedCluster = async (api: Engine['api']) => {
 
 describe('a vault that the operating system’s keyring can unlock', () => {
   test('is unlocked without its passphrase, also after a restart, until that is revoked', async () => {
-    const keychain = system();
-    const api = opened(keychain);
-    const dir = await protectedCluster(api);
+    const keychain = fakeKeyring();
+    const api = openApi(keychain);
+    const dir = await createProtectedCluster(api);
     await api['vault.trustSystem']({ dir, trusted: true }, signal);
     expect(await api['vault.status']({ dir }, signal)).toMatchObject({ protectors: ['keychain'], system: 'keychain' });
 
-    const next = opened(keychain);
-    await next['clusters.open']({ dir }, signal);
-    expect(await next['vault.state']({ dir }, signal)).toBe('locked');
-    expect(await next['vault.unlockBySystem']({ dir }, signal)).toEqual({ opened: true });
-    expect(await next['secrets.names']({ dir }, signal)).toEqual(['ssh']);
+    const restarted = openApi(keychain);
+    await restarted['clusters.open']({ dir }, signal);
+    expect(await restarted['vault.state']({ dir }, signal)).toBe('locked');
+    expect(await restarted['vault.unlockBySystem']({ dir }, signal)).toEqual({ opened: true });
+    expect(await restarted['secrets.names']({ dir }, signal)).toEqual(['ssh']);
 
-    await next['vault.trustSystem']({ dir, trusted: false }, signal);
-    await next['vault.lock']({ dir }, signal);
-    expect(await next['vault.unlockBySystem']({ dir }, signal)).toEqual({ opened: false });
+    await restarted['vault.trustSystem']({ dir, trusted: false }, signal);
+    await restarted['vault.lock']({ dir }, signal);
+    expect(await restarted['vault.unlockBySystem']({ dir }, signal)).toEqual({ opened: false });
     expect(await readFile(join(dir, 'vault.json'), 'utf8')).not.toContain('hunter22');
   });
 
   test('cannot be unlocked on another computer', async () => {
-    const api = opened(system());
-    const dir = await protectedCluster(api);
+    const api = openApi(fakeKeyring());
+    const dir = await createProtectedCluster(api);
     await api['vault.trustSystem']({ dir, trusted: true }, signal);
-    const elsewhere = opened(system());
+    const elsewhere = openApi(fakeKeyring());
     expect(await elsewhere['vault.unlockBySystem']({ dir }, signal)).toEqual({ opened: false });
   });
 
   test('is reported as a problem if there is no keyring', async () => {
-    const api = opened();
-    const dir = await protectedCluster(api);
+    const api = openApi();
+    const dir = await createProtectedCluster(api);
     expect((await api['vault.status']({ dir }, signal)).system).toBeUndefined();
     expect(await api['vault.unlockBySystem']({ dir }, signal)).toEqual({ opened: false });
-    const refused = await api['vault.trustSystem']({ dir, trusted: true }, signal).catch((error: unknown) => error);
-    expect(refused instanceof ProblemError && refused.problems[0].code).toBe('vault.no-system');
+    const failure = await api['vault.trustSystem']({ dir, trusted: true }, signal).catch((error: unknown) => error);
+    expect(failure instanceof ProblemError && failure.problems[0].code).toBe('vault.no-system');
   });
 });
 
-test('a run is refused while the vault is locked, so that none fails for that', async () => {
-  const api = opened();
-  const dir = await protectedCluster(api);
+test('a run is refused up front while the vault is locked', async () => {
+  const api = openApi();
+  const dir = await createProtectedCluster(api);
   await api['clusters.saveDraft']({ dir, draft: { ...emptyDraft('demo'), bundle: '/media/site.barque' } }, signal);
   await api['vault.lock']({ dir }, signal);
   await expect(api['runs.start']({ dir, spec: yaml(specOf()), accepted: [] }, signal)).rejects.toThrow('vault.locked');

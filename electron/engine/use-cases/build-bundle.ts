@@ -14,7 +14,7 @@ import { readPrivateKey } from '../bundle/signature/keys.ts';
 
 export { buildBundle } from '../bundle/build/build.ts';
 
-/** What the window can ask for, and the options that only the command line has. */
+/** The UI's build request, plus the options that only the CLI has. */
 export interface BuildRequest extends Omit<BundleRequest, 'addOns'>, Pick<BuildOptions, 'addOns' | 'alone'> {
   /** Logins by host, or the file that has them. */
   readonly logins: ReadonlyMap<string, Login> | { readonly file: string } | undefined;
@@ -31,19 +31,19 @@ export interface BuildRequest extends Omit<BundleRequest, 'addOns'>, Pick<BuildO
 export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv = process.env): Promise<BuildOptions> {
   const { hosts, systems, packages, registry, mirrors, logins, cache, parallel, split, key, ...contents } = request;
   validateRequest(contents, hosts);
-  // of two equal rules the first one counts
-  const standingMirrors = (env['BARQUE_MIRRORS'] ?? '').split(/[\s,]+/).filter((rule) => rule !== '');
+  // the first matching rule wins, so the request's mirrors come before these
+  const environmentMirrors = (env['BARQUE_MIRRORS'] ?? '').split(/[\s,]+/).filter((rule) => rule !== '');
   return {
     ...contents,
     onDemand: registry ? ofRegistries : [],
     packages: systems.flatMap(({ system: os, repositories, keys, isoSums }) => {
       const names = packagesFor(packages, os);
-      const sources = repositories.length > 0 ? repositories.map(repositoryOf) : (knownSystems[os]?.repositories ?? []);
+      const sources = repositories.length > 0 ? repositories.map(parseRepository) : (knownSystems[os]?.repositories ?? []);
       if (names.length === 0) return [];
       if (sources.length === 0) throw new ProblemError(problem('build.no-repository', { system: os }));
       return contents.archs.map((arch) => ({ os, arch, names, repositories: sources, keys, isoSums }));
     }),
-    mirrors: readMirrors([...mirrors, ...standingMirrors]),
+    mirrors: readMirrors([...mirrors, ...environmentMirrors]),
     logins: logins !== undefined && 'file' in logins ? await readCredentials(logins.file) : new Map(logins),
     cache: cache ?? downloadsFolder(env),
     parallel: parallel ?? downloadsAtOnce,
@@ -53,7 +53,7 @@ export async function prepareBuild(request: BuildRequest, env: NodeJS.ProcessEnv
   };
 }
 
-function repositoryOf(text: string): RepositorySource {
+function parseRepository(text: string): RepositorySource {
   const repository = readRepository(text);
   if (!repository) throw new ProblemError(problem('build.repository-unclear', { text }));
   return repository;

@@ -6,21 +6,21 @@ import { signBundle } from '../bundle/signature/sign-bundle.ts';
 import { signatureFindings, trustedKeys, trustedKeysFile, trustKeysOf } from '../bundle/signature/trust.ts';
 import { verifyWhole } from '../bundle/verify-contents.ts';
 
-// these engine functions are whole use cases already
+// these engine functions are already complete use cases
 export { withBundle };
 export { joinDelta, writeDelta } from '../bundle/write/delta.ts';
 export { makeKeys } from '../bundle/signature/keys.ts';
 export { copyBundle } from '../bundle/write/copy.ts';
 
-/** Receives bytes done and bytes in all. */
+/** Receives the completed and the total bytes. */
 export type ProgressListener = (progress: VerifyProgress) => void;
 
 export type BundleInfo = Pick<Bundle, 'path' | 'manifest' | 'digest' | 'signers'>;
 
-const infoOf = ({ path, manifest, digest, signers }: Bundle): BundleInfo => ({ path, manifest, digest, signers });
+const toBundleInfo = ({ path, manifest, digest, signers }: Bundle): BundleInfo => ({ path, manifest, digest, signers });
 
 /** Reads a bundle's manifest and signatures, but none of its blobs. @throws {ProblemError} `bundle.*` */
-export const inspectBundle = (path: string, signal: AbortSignal): Promise<BundleInfo> => withBundle(path, signal, infoOf);
+export const inspectBundle = (path: string, signal: AbortSignal): Promise<BundleInfo> => withBundle(path, signal, toBundleInfo);
 
 export interface VerifiedBundle extends BundleInfo {
   readonly blobs: number;
@@ -30,7 +30,7 @@ export interface VerifiedBundle extends BundleInfo {
 }
 
 /**
- * Verifies every blob of a bundle. Whether its signer is trusted is another question: `signatureProblems`.
+ * Verifies every blob of a bundle. Does not check whether its signer is trusted: see `signatureProblems`.
  * @param options `programs` decompresses programs even if a trusted key signed them
  * @throws {ProblemError} `bundle.*`
  */
@@ -42,7 +42,7 @@ export const verifyBundle = (
   withBundle(path, signal, async (bundle) => {
     const { programs } = await verifyWhole(bundle, { ...options, signal });
     const sizes = digestsIn(bundle.manifest).map((digest) => bundle.size(digest));
-    return { ...infoOf(bundle), blobs: sizes.length, bytes: sizes.reduce((sum, size) => sum + size, 0), programs };
+    return { ...toBundleInfo(bundle), blobs: sizes.length, bytes: sizes.reduce((sum, size) => sum + size, 0), programs };
   });
 
 /** Empty if a trusted key signed the bundle. @param practice whether it is meant for a practice cluster */

@@ -10,7 +10,7 @@ import type { Workspace } from './workspaces.ts';
 export interface CertificateList {
   readonly certificates: readonly InventoryEntry[];
   readonly unreachable: readonly Problem[];
-  /** When a renewal was begun that has not finished. */
+  /** The start time of an unfinished renewal. */
   readonly unfinished?: string;
 }
 
@@ -21,7 +21,7 @@ export async function issuedCertificates(workspace: Workspace): Promise<Readonly
   return issued;
 }
 
-/** Every certificate in the workspace and on the hosts that answer. @throws {ProblemError} `certificates.none` */
+/** Every certificate in the workspace and on the reachable hosts. @throws {ProblemError} `certificates.none` */
 export async function listCertificates({ workspace, spec, reach }: ClusterAccess, signal: AbortSignal): Promise<CertificateList> {
   const issued = await issuedCertificates(workspace);
   return withFleet(spec, reach, signal, async (fleet) => {

@@ -20,16 +20,16 @@ import { createWorkspace, type Workspace } from '../workspace/workspace.ts';
  * @throws {ProblemError} `workspace.broken`, `workspace.unusable`
  */
 export async function currentDraft(workspace: Workspace): Promise<Draft> {
-  const typed = await workspace.readDraft();
-  if (typed !== undefined) return typed;
-  const spec = await soundSpec(workspace);
+  const saved = await workspace.readDraft();
+  if (saved !== undefined) return saved;
+  const spec = await readValidSpec(workspace);
   if (spec === undefined) return emptyDraft(workspace.cluster.name);
   const request = await latestDeployRequest(workspace);
   return { ...draftOf(spec), bundle: request?.bundle ?? '', accepted: [...(request?.accepted ?? [])] };
 }
 
 /** The stored spec; undefined if there is none or it is invalid, since it could not be shown in fields. */
-async function soundSpec(workspace: Workspace): Promise<ClusterSpec | undefined> {
+async function readValidSpec(workspace: Workspace): Promise<ClusterSpec | undefined> {
   try {
     return specIn(await workspace.readSpec());
   } catch (error) {
@@ -39,7 +39,7 @@ async function soundSpec(workspace: Workspace): Promise<ClusterSpec | undefined>
   }
 }
 
-/** Reads a file with hosts, in any format that the window imports. @throws {ProblemError} `import.*` */
+/** Reads a file with hosts, in any format that the UI imports. @throws {ProblemError} `import.*` */
 export async function readHostList(path: string, signal: AbortSignal): Promise<Imported> {
   const content = await readWithin(path, limits.fileBytes, signal).catch((error: unknown) => {
     signal.throwIfAborted();
@@ -61,37 +61,41 @@ export function createDraftWorkspace(
   { home, dir, practice }: { readonly home: string; readonly dir: string | undefined; readonly practice: boolean },
 ): Promise<Workspace> {
   const { name } = draft;
-  return createAtFirstFree(dir === undefined ? placesFor(home, name, practice) : [{ folder: dir, name }], draft, practice);
+  return createAtFirstFree(
+    dir === undefined ? candidateDirectories(home, name, practice) : [{ folder: dir, name }],
+    draft,
+    practice,
+  );
 }
 
 /** Where a workspace may be created, and the name of its cluster there. */
-interface Place {
+interface Candidate {
   readonly folder: string;
   readonly name: string;
 }
 
 /** Uses the first of several directories that does not exist yet. */
-async function createAtFirstFree(places: Iterable<Place>, draft: Draft, practice: boolean): Promise<Workspace> {
-  let taken: unknown;
-  for (const { folder, name } of places) {
+async function createAtFirstFree(candidates: Iterable<Candidate>, draft: Draft, practice: boolean): Promise<Workspace> {
+  let lastError: unknown;
+  for (const { folder, name } of candidates) {
     try {
       return await createWorkspace(folder, name, { draft: { ...draft, name }, practice }, { idle: whenIdle });
     } catch (error) {
       if (!(error instanceof ProblemError) || error.problems[0].code !== 'workspace.exists') throw error;
-      taken = error;
+      lastError = error;
     }
   }
-  throw taken;
+  throw lastError;
 }
 
 /**
  * Directories `name`, `name-2` and so on, and the cluster's name, with the same number if `numbered` is set. Characters that a
  * file system may refuse are removed.
  */
-function* placesFor(home: string, name: string, numbered: boolean): Generator<Place, undefined> {
-  const plain = name.replace(/[^\p{L}\p{N}._-]+/gu, '-').replace(/^[.-]+|[.-]+$/g, '') || 'cluster';
+function* candidateDirectories(home: string, name: string, numbered: boolean): Generator<Candidate, undefined> {
+  const safeName = name.replace(/[^\p{L}\p{N}._-]+/gu, '-').replace(/^[.-]+|[.-]+$/g, '') || 'cluster';
   for (let n = 1; n < 1000; n++) {
     const number = n === 1 ? '' : `-${n}`;
-    yield { folder: join(home, `${plain}${number}`), name: numbered ? `${name}${number}` : name };
+    yield { folder: join(home, `${safeName}${number}`), name: numbered ? `${name}${number}` : name };
   }
 }

@@ -21,13 +21,13 @@ export interface ExportedFile {
 
 export interface ArchiveRequest extends Omit<ExportRequest, 'passphrase'> {
   readonly passphrase: Passphrase | undefined;
-  /** Who is to renew the certificates. It is recorded, and named in the report. */
+  /** The person responsible for renewing the certificates; stored, and named in the report. */
   readonly owner?: string | undefined;
   readonly customer?: string | undefined;
   readonly project?: string | undefined;
 }
 
-/** Writes everything that the operator takes away into one zip. @throws {ProblemError} `export.*`, `vault.*` */
+/** Writes the handover archive, a zip. @throws {ProblemError} `export.*`, `vault.*` */
 export async function exportArchive(
   { workspace, spec }: Cluster,
   { owner, customer, project, ...request }: ArchiveRequest,
@@ -50,8 +50,8 @@ export async function exportDeliveryDocument(
   { to, template, language, health }: DocumentRequest,
   signal: AbortSignal,
 ): Promise<ExportedFile> {
-  const own = template === undefined ? undefined : await readTemplate(template, signal);
-  const document = deliveryDocument(await gatherReport(workspace, spec, health, signal), language, own);
+  const customTemplate = template === undefined ? undefined : await readTemplate(template, signal);
+  const document = deliveryDocument(await gatherReport(workspace, spec, health, signal), language, customTemplate);
   const path = await writeOut(to, join(workspace.exports, `${spec.name}-delivery.docx`), document);
   return { path, size: document.length };
 }
@@ -61,5 +61,5 @@ export async function exportSheet(sheet: Parameters<typeof workbookOf>[0][number
   await writeDurably(to, await workbookOf([sheet]), 0o644);
 }
 
-/** Writes the procedure of 2018 for the nodes of a spec, and returns its directory. @throws {ProblemError} `export.unwritable` */
+/** Writes the manual Kubernetes 1.10 procedure for the nodes of a spec, and returns its directory. @throws {ProblemError} `export.unwritable` */
 export const exportClassic = (spec: ClusterSpec, to: string): Promise<string> => writeClassic(spec, to, new Date());

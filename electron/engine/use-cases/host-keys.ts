@@ -10,11 +10,11 @@ interface Endpoint {
   readonly port: number | string;
 }
 
-const knownAs = ({ address, port }: Endpoint): string => `[${address}]:${port}`;
+const knownHostsName = ({ address, port }: Endpoint): string => `[${address}]:${port}`;
 
 /** The trusted host keys. Hashed names are resolved if they belong to nodes or bastions of the spec. */
 export async function listHostKeys(workspace: Workspace): ReturnType<typeof knownHosts.listHostKeys> {
-  return knownHosts.listHostKeys(workspace.knownHosts, [...new Set((await endpointsOf(workspace)).map(knownAs))]);
+  return knownHosts.listHostKeys(workspace.knownHosts, [...new Set((await listSshEndpoints(workspace)).map(knownHostsName))]);
 }
 
 /** Trusts the keys in an OpenSSH known_hosts file. A key that is known already is never replaced. */
@@ -24,16 +24,16 @@ export const importHostKeys = (workspace: Workspace, from: string): Promise<know
 /** The trusted keys, as lines of an OpenSSH known_hosts file. */
 export const hostKeyLines = (workspace: Workspace): Promise<readonly string[]> => knownHosts.exportHostKeys(workspace.knownHosts);
 
-/** Adds the trusted keys to an OpenSSH known_hosts file, and returns how many it lacked. */
+/** Adds the trusted keys to an OpenSSH known_hosts file, and returns how many were new. */
 export const exportHostKeys = (workspace: Workspace, to: string): Promise<number> =>
   knownHosts.exportHostKeysTo(workspace.knownHosts, to);
 
-/** Makes the next connection to a host a first contact. False if no key of it was known. */
+/** Removes a host's key, so that the next connection is a first contact. Returns false if no key was known. */
 export const removeHostKey = (workspace: Workspace, host: Endpoint): Promise<boolean> =>
-  forgetHostKey(workspace.knownHosts, knownAs(host));
+  forgetHostKey(workspace.knownHosts, knownHostsName(host));
 
-/** Empty without a valid spec. */
-async function endpointsOf(workspace: Workspace): Promise<Endpoint[]> {
+/** The SSH endpoints of the spec's nodes and bastions; empty without a valid spec. */
+async function listSshEndpoints(workspace: Workspace): Promise<Endpoint[]> {
   const parsed = parseSpec(await workspace.readSpec().catch(() => ''), 'stored');
   if (!('spec' in parsed)) return [];
   const { spec } = parsed;

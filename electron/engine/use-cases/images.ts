@@ -32,7 +32,7 @@ export async function pushBundleImages(
   if (external === undefined) return undefined;
   const { registry, password } = external;
   return withBundle(path, signal, async (bundle) => {
-    // others will run what is pushed
+    // the signature matters here too, because other hosts will run the pushed images
     if (!allowUnsigned) throwAll((await signatureFindings(bundle, false)).map((finding) => finding.problem));
     const pushed = await pushImages(bundle, select(bundle.manifest.parts.filter((part) => part.kind === 'image')), {
       registry,

@@ -17,12 +17,11 @@ import { type CommandResult, run } from '../node/verbs.ts';
 import { readRecord } from '../workspace/record.ts';
 import type { ClusterAccess } from './session.ts';
 
-/** In seconds. */
-const patience = 15;
-const longestLine = 2000;
+const timeoutSeconds = 15;
+const maxLineLength = 2000;
 
 /** Runs read-only commands on one host, and connects to no other. Their output is masked. */
-function askHost(
+function runOnHost(
   access: ClusterAccess,
   host: string,
   commands: readonly (readonly string[])[],
@@ -35,30 +34,30 @@ function askHost(
   return withVault(workspace, access, () =>
     withFleet({ ...spec, nodes }, reach, signal, async (fleet) => {
       throwAll(fleet.unreachable);
-      const answers = await fleet.nodes.get(host)?.ask(
-        commands.map((argv) => run(patience, argv)),
+      const results = await fleet.nodes.get(host)?.ask(
+        commands.map((argv) => run(timeoutSeconds, argv)),
         signal,
       );
-      return (answers ?? []).map(({ status, output, errors }) => ({ status, output: hide(output), errors: hide(errors) }));
+      return (results ?? []).map(({ status, output, errors }) => ({ status, output: hide(output), errors: hide(errors) }));
     }),
   );
 }
 
-const linesOf = (text: string): string[] =>
+const tailLines = (text: string): string[] =>
   printable(text)
     .split('\n')
     .filter((line) => line !== '')
     .slice(-logLines)
-    .map((line) => line.slice(0, longestLine));
+    .map((line) => line.slice(0, maxLineLength));
 
-const failure = (host: string, command: string, answers: readonly CommandResult[]): ProblemError => {
-  const { status = 0, errors = '' } = answers.find((answer) => answer.status !== 0) ?? {};
+const commandError = (host: string, command: string, results: readonly CommandResult[]): ProblemError => {
+  const { status = 0, errors = '' } = results.find((result) => result.status !== 0) ?? {};
   return new ProblemError(
-    problem('node.verb-failed', { verb: 'run', target: command, status }, { host, evidence: linesOf(errors).slice(-10) }),
+    problem('node.verb-failed', { verb: 'run', target: command, status }, { host, evidence: tailLines(errors).slice(-10) }),
   );
 };
 
-/** What the API server on the master `via` says of a node. @throws {ProblemError} `ssh.*`, `node.*`, `leave.unknown` */
+/** Reads a node's details from the API server on the master `via`. @throws {ProblemError} `ssh.*`, `node.*`, `leave.unknown` */
 export async function readNodeDetails(
   access: ClusterAccess,
   node: string,
@@ -67,14 +66,14 @@ export async function readNodeDetails(
 ): Promise<NodeDetails> {
   const hostname = identityOf(await readRecord(access.workspace.dir), node)?.hostname ?? node;
   const queries = nodeQueries(hostname, [...new Set(['kube-system', ...networkOf(access.spec.network.plugin).namespaces])]);
-  const answers = await askHost(
+  const results = await runOnHost(
     access,
     via,
     queries.map((query) => kubectl(...query)),
     signal,
   );
-  const details = nodeDetailsOf(answers.map(({ output }) => output));
-  if (details === undefined) throw failure(via, 'kubectl get', answers);
+  const details = nodeDetailsOf(results.map(({ output }) => output));
+  if (details === undefined) throw commandError(via, 'kubectl get', results);
   return details;
 }
 
@@ -86,8 +85,8 @@ export async function readServiceLog(
   signal: AbortSignal,
 ): Promise<string[]> {
   const query = logQuery(service, access.spec.etcd.topology === 'stacked');
-  const answers = await askHost(access, node, [query], signal);
-  const lines = linesOf(answers[0]?.output ?? '');
-  if (lines.length === 0 && answers[0]?.status !== 0) throw failure(node, query[0] ?? '', answers);
+  const results = await runOnHost(access, node, [query], signal);
+  const lines = tailLines(results[0]?.output ?? '');
+  if (lines.length === 0 && results[0]?.status !== 0) throw commandError(node, query[0] ?? '', results);
   return lines;
 }

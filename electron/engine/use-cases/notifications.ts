@@ -5,14 +5,14 @@ import { sendNotification } from '../reports/notify/send.ts';
 import type { ClusterAccess } from './session.ts';
 import type { Workspace } from './workspaces.ts';
 
-/** Tells the webhook of certificates that expire soon, if there are any. @throws {ProblemError} `secrets.missing`, `notify.*` */
+/** Notifies the webhook of certificates that expire soon, if any. @throws {ProblemError} `secrets.missing`, `notify.*` */
 export async function notifyOfExpiry(
   { spec, reach }: ClusterAccess,
   certificates: readonly InventoryEntry[],
   { withinDays, language }: { readonly withinDays: number; readonly language: Language },
   signal: AbortSignal,
 ): Promise<void> {
-  // a missing address is noticed today, and not on the day of the first message
+  // read first, so that a missing webhook is reported now and not on the day of the first notification
   const webhook = await reach.secrets(webhookSecret);
   const now = Date.now();
   const expiring = certificates.flatMap(({ host, path, certificate }) =>
@@ -27,11 +27,11 @@ export async function testWebhook(
   language: Language | undefined,
   signal: AbortSignal,
 ): Promise<void> {
-  const at = Date.now();
-  const news = { cluster: cluster.name, startedAt: at, finishedAt: at, problems: [] };
+  const now = Date.now();
+  const summary = { cluster: cluster.name, startedAt: now, finishedAt: now, problems: [] };
   await sendNotification(
     (await vault.get(webhookSecret)) ?? '',
-    { ...news, operation: 'deploy', outcome: 'success' },
+    { ...summary, operation: 'deploy', outcome: 'success' },
     language,
     signal,
   );

@@ -20,16 +20,16 @@ export interface Pending {
   readonly permanent: PermanentSetting[];
 }
 
-/** What the saved draft asks for. Contacts no host. @throws {ProblemError} `workspace.*` */
+/** The changes that applying the saved draft would make. Contacts no host. @throws {ProblemError} `workspace.*` */
 export async function pendingIn(workspace: Workspace): Promise<Pending> {
-  const typed = specOf(await currentDraft(workspace));
-  if ('problems' in typed) return { changes: [], isInvalid: true, permanent: [] };
-  if (!(await wasFinished(workspace))) return { changes: [], isInvalid: false, permanent: permanentSettings(typed.spec) };
-  return { changes: pendingChanges(typed.spec, await appliedIn(workspace)), isInvalid: false, permanent: [] };
+  const parsed = specOf(await currentDraft(workspace));
+  if ('problems' in parsed) return { changes: [], isInvalid: true, permanent: [] };
+  if (!(await wasFinished(workspace))) return { changes: [], isInvalid: false, permanent: permanentSettings(parsed.spec) };
+  return { changes: pendingChanges(parsed.spec, await readAppliedRecord(workspace)), isInvalid: false, permanent: [] };
 }
 
-/** The first release kept no record: its stored spec stands for one. */
-async function appliedIn(workspace: Workspace): Promise<ClusterRecord> {
+/** Reads the cluster's record. The first release wrote none, so one is derived from its stored spec. */
+async function readAppliedRecord(workspace: Workspace): Promise<ClusterRecord> {
   const record = await readRecord(workspace.dir);
   if (record) return record;
   const spec = specIn(await workspace.readSpec());
@@ -38,12 +38,12 @@ async function appliedIn(workspace: Workspace): Promise<ClusterRecord> {
 }
 
 /**
- * Sets the draft back to what the cluster runs with, and returns it. Logins stay, and so do the rows of nodes that have begun to join or
+ * Resets the draft to the cluster's applied settings, and returns it. Keeps the logins, and the nodes that have begun to join or
  * are being replaced: Barque could not reach them otherwise.
  * @throws {ProblemError} `workspace.*`
  */
 export async function discardPending(workspace: Workspace): Promise<Draft> {
-  const [typed, record] = [await currentDraft(workspace), await appliedIn(workspace)];
+  const [edited, record] = [await currentDraft(workspace), await readAppliedRecord(workspace)];
   const stored = specIn(await workspace.readSpec());
   // the stored spec is that of the latest apply, which may have failed; the record's has defaults that nobody typed
   const isApplied = pendingChanges(stored, record).every(({ kind }) => kind === 'add-node');
@@ -52,19 +52,26 @@ export async function discardPending(workspace: Workspace): Promise<Draft> {
   const condition = await conditionOf(workspace);
   const replaced = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
   const applied = draftOf(spec);
-  const deployed = typed.kubernetes === applied.kubernetes ? undefined : await latestDeployRequest(workspace);
-  // names of a row's secrets follow from its key
-  const keys = new Set(typed.nodes.map(({ key }) => key));
+  const deployed = edited.kubernetes === applied.kubernetes ? undefined : await latestDeployRequest(workspace);
+  // the names of a node's secrets are derived from its key
+  const keys = new Set(edited.nodes.map(({ key }) => key));
   const rows = applied.nodes.map((row) => {
-    const own = typed.nodes.find(({ name }) => name === row.name);
-    if (own === undefined) return { ...row, key: freeKey(keys) };
-    if (replaced.includes(row.name)) return own;
-    const isSameHost = (own.nodeAddress || own.address) === (row.nodeAddress || row.address);
-    const { key, address, port, nodeAddress, access } = own;
+    const editedRow = edited.nodes.find(({ name }) => name === row.name);
+    if (editedRow === undefined) return { ...row, key: freeKey(keys) };
+    if (replaced.includes(row.name)) return editedRow;
+    const isSameHost = (editedRow.nodeAddress || editedRow.address) === (row.nodeAddress || row.address);
+    const { key, address, port, nodeAddress, access } = editedRow;
     return { ...row, key, access, ...(isSameHost && { address, port, nodeAddress }) };
   });
-  const { access, bastion } = typed;
-  const draft = { ...applied, nodes: rows, access, bastion, bundle: deployed?.bundle ?? typed.bundle, accepted: typed.accepted };
+  const { access, bastion } = edited;
+  const draft = {
+    ...applied,
+    nodes: rows,
+    access,
+    bastion,
+    bundle: deployed?.bundle ?? edited.bundle,
+    accepted: edited.accepted,
+  };
   await workspace.keepDraft(draft);
   return draft;
 }

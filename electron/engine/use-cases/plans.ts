@@ -13,13 +13,13 @@ export interface PlanResult extends Pick<Deployment, 'plan' | 'diffs' | 'warning
   readonly steps: PlannedStep[];
   /** The steps that would change something. */
   readonly changes: readonly Step[];
-  /** What the operation says of its plan, such as the path of an upgrade. */
+  /** The operation's notes on its plan, such as the upgrade path. */
   readonly notes: readonly Words[];
 }
 
 /** Plans a request of any operation. Changes nothing on any host. @throws {ProblemError} why it could not run now */
 export async function planRun(options: PlanOptions, listener: PlanListener, signal: AbortSignal): Promise<PlanResult> {
-  // the others create missing certificates in the workspace, as their runs do
+  // requests such as apply create missing certificates in the workspace even when only planned, so they need its lease
   const lease = isClusterRequest(options.request) ? undefined : await takeLease(options.workspace.dir, 'preview');
   try {
     return await planOperation(options, listener, signal, async ({ deployment, notes = [] }) => {

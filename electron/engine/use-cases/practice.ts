@@ -7,8 +7,8 @@ import { createWorkspace } from '../workspace/workspace.ts';
 import { type Session, startSession } from './session.ts';
 
 /**
- * Starts simulated hosts with a new workspace, and does work with them. They end with it.
- * @param dir where the workspace stays; without it nothing is kept
+ * Runs `work` against simulated hosts with a new workspace, and stops the hosts afterwards.
+ * @param dir where to keep the workspace; without it, the workspace is temporary
  * @throws {ProblemError} `workspace.exists`, `workspace.unusable`
  */
 export async function withPractice<T>(
@@ -28,7 +28,7 @@ export async function withPractice<T>(
         given: new Map<string, string>(),
         askSecret: undefined,
         local: undefined,
-        // this process has made their keys
+        // this process generated their host keys
         onFirstContact: (_: string, fingerprint: string) => hosts.all.some((host) => host.fingerprint === fingerprint),
         ask: () => Promise.resolve([]),
       };

@@ -21,8 +21,8 @@ import type { Workspace } from './workspaces.ts';
 export { readInventory } from '../bundle/inventory-file.ts';
 
 /**
- * Collects what a bundle has to know about the hosts, and writes it to the file `to` if there is one. Changes nothing on them.
- * @throws {ProblemError} `ssh.*` and `root.*`, for every host that was not reached
+ * Collects the host inventory for building a bundle, and writes it to `to` if that is set. Changes nothing on the hosts.
+ * @throws {ProblemError} `ssh.*` and `root.*`, for every unreachable host
  */
 export async function probeHosts(
   { spec, reach }: ClusterAccess,
@@ -39,7 +39,7 @@ export async function probeHosts(
   }
 }
 
-/** What a bundle lacks to install a spec on these hosts, and the command that builds a complete one. */
+/** Lists what is missing from a bundle to install a spec on these hosts, and the command that builds a complete one. */
 export async function diagnoseBundle(
   path: string,
   { spec, inventory }: { readonly spec: ClusterSpec; readonly inventory: Inventory },
@@ -68,18 +68,18 @@ export async function surveyHosts(
   const all = hostsOf(spec === '' ? JSON.stringify(documentOf(await currentDraft(workspace)).document) : spec);
   const nodes = all.nodes.filter(({ name }) => hosts?.includes(name) ?? true);
   const addresses = new Map(nodes.map(({ name, address }) => [name, address]));
-  const seen: SeenHost[] = [];
+  const probed: SeenHost[] = [];
   const record = (event: HostSurveyed) => {
-    if (event.type === 'facts') seen.push({ host: event.host, address: addresses.get(event.host) ?? '', facts: event.facts });
+    if (event.type === 'facts') probed.push({ host: event.host, address: addresses.get(event.host) ?? '', facts: event.facts });
     listener(event);
   };
   const parsed = parseSpec(spec);
-  const whole = 'spec' in parsed && nodes.length === all.nodes.length ? parsed.spec : undefined;
+  const fullSpec = 'spec' in parsed && nodes.length === all.nodes.length ? parsed.spec : undefined;
   try {
-    await surveyEach({ ...all, nodes }, access, record, signal, whole);
+    await surveyEach({ ...all, nodes }, access, record, signal, fullSpec);
   } finally {
     // for a survey without a cluster, the facts are the only result
-    if (seen.length > 0 && (await workspace.readDraft())?.purpose === 'survey')
-      await saveSeenHosts(workspace.dir, seen, new Set(all.nodes.map(({ name }) => name)));
+    if (probed.length > 0 && (await workspace.readDraft())?.purpose === 'survey')
+      await saveSeenHosts(workspace.dir, probed, new Set(all.nodes.map(({ name }) => name)));
   }
 }

@@ -22,13 +22,16 @@ import { placeholderEndpoint } from '../../../shared/components/chosen.ts';
 
 type WorkspaceAccess = Reaching & { readonly workspace: Workspace };
 
-/** Takes over what other copies of the workspace have changed. Changes no host. @throws {ProblemError} `workspace.held`, `recover.*` */
+/**
+ * Imports the changes that other copies of the workspace made. Changes no host. @throws {ProblemError} `workspace.held`,
+ * `recover.*`
+ */
 export const syncFromCluster = (access: ClusterAccess, signal: AbortSignal): Promise<Synced> =>
-  exclusively(access, 'sync', () => syncWorkspace(access, signal));
+  withLease(access, 'sync', () => syncWorkspace(access, signal));
 
-/** Makes a new workspace that of the cluster on the hosts of its spec. @throws {ProblemError} `workspace.held`, `recover.*` */
+/** Fills a new workspace from the cluster on its spec's hosts. @throws {ProblemError} `workspace.held`, `recover.*` */
 export const recoverFromSpec = (access: ClusterAccess, signal: AbortSignal): Promise<Recovered> =>
-  exclusively(access, 'recover', () => recover(access, signal));
+  withLease(access, 'recover', () => recover(access, signal));
 
 /** The vault file of a lost workspace. */
 interface VaultCopy {
@@ -37,7 +40,7 @@ interface VaultCopy {
 }
 
 /**
- * The same for the hosts of the workspace's draft, which then shows the cluster's own names and settings.
+ * Fills a new workspace from the cluster on its draft's hosts. The draft then has the cluster's own names and settings.
  * @throws {ProblemError} `workspace.held`, `recover.*`, `spec.*`, `vault.*`
  */
 export async function recoverFromDraft(
@@ -47,20 +50,21 @@ export async function recoverFromDraft(
 ): Promise<Recovered> {
   const { workspace, reach } = access;
   const draft = await currentDraft(workspace);
-  const spec = specToReach(draft);
-  return exclusively(access, 'recover', async () => {
-    const lost = copy && (await secretsIn(copy));
-    const before = async ({ spec: found }: ClusterRecord) => {
-      // what was encrypted stays so
-      if (copy && lost?.isSealed && (await workspace.vault.state()) === 'plain') await workspace.vault.protect(copy.passphrase);
-      await workspace.keepDraft({ ...draftOf(found), bundle: draft.bundle });
+  const spec = buildConnectionSpec(draft);
+  return withLease(access, 'recover', async () => {
+    const lostVault = copy && (await readLostVault(copy));
+    const before = async ({ spec: recoveredSpec }: ClusterRecord) => {
+      // secrets from an encrypted vault stay encrypted
+      if (copy && lostVault?.isEncrypted && (await workspace.vault.state()) === 'plain')
+        await workspace.vault.protect(copy.passphrase);
+      await workspace.keepDraft({ ...draftOf(recoveredSpec), bundle: draft.bundle });
     };
-    return recover({ workspace, spec, reach, lost: lost?.secrets ?? {}, before, renames: true }, signal);
+    return recover({ workspace, spec, reach, lost: lostVault?.secrets ?? {}, before, renames: true }, signal);
   });
 }
 
-/** Works under the workspace's lease, with the vault held open and its secrets masked. */
-async function exclusively<T>(access: WorkspaceAccess, purpose: string, work: () => Promise<T>): Promise<T> {
+/** Runs `work` under the workspace's lease, with the vault held open and its secrets masked. */
+async function withLease<T>(access: WorkspaceAccess, purpose: string, work: () => Promise<T>): Promise<T> {
   const lease = await takeLease(access.workspace.dir, purpose);
   try {
     return await withVault(access.workspace, access, work);
@@ -69,29 +73,29 @@ async function exclusively<T>(access: WorkspaceAccess, purpose: string, work: ()
   }
 }
 
-/** Any valid endpoint: its address is in no network (RFC 5737). */
+/** A placeholder endpoint, with an address that is reserved for documentation (RFC 5737). */
 const endpoint = { kind: placeholderEndpoint, address: '192.0.2.1' };
 
 /**
- * The spec of a draft, for reaching its hosts. Of a draft that is not finished only the nodes and their logins are used; the settings come from
- * the cluster.
+ * Builds a spec for connecting to a draft's hosts. From an incomplete draft only the nodes and their logins are used; the
+ * settings come from the cluster.
  * @throws {ProblemError} `spec.*`
  */
-function specToReach(draft: Draft): ClusterSpec {
-  const made = specOf(draft);
-  if ('spec' in made) return made.spec;
+function buildConnectionSpec(draft: Draft): ClusterSpec {
+  const parsed = specOf(draft);
+  if ('spec' in parsed) return parsed.spec;
   const { apiVersion, kind, name, access, nodes } = documentOf(draft).document;
   return specIn(JSON.stringify({ apiVersion, kind, name, access, nodes, kubernetes: { version: defaultVersion }, endpoint }));
 }
 
 /** The cluster's own keys in the vault of the lost workspace, and whether it was encrypted. @throws {ProblemError} `vault.*` */
-async function secretsIn({ path, passphrase }: VaultCopy) {
+async function readLostVault({ path, passphrase }: VaultCopy) {
   // a vault that does not exist is an empty one
   await stat(path).catch((error: unknown) => Promise.reject(unusable(path, error)));
   const vault = new FileVault(path);
-  const isSealed = (await vault.state()) === 'locked';
-  if (isSealed) await vault.unlock(passphrase);
+  const isEncrypted = (await vault.state()) === 'locked';
+  if (isEncrypted) await vault.unlock(passphrase);
   const secrets = await vault.getAll((await vault.names()).filter(isClusterSecret));
   vault.lock();
-  return { secrets, isSealed };
+  return { secrets, isEncrypted };
 }

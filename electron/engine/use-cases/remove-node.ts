@@ -18,7 +18,7 @@ import { readRecord } from '../workspace/record.ts';
 import { kubernetesIn, applyRequest } from './run-requests.ts';
 
 /**
- * The spec that the cluster runs with, and its draft, each with another host in a node's row. Nothing is stored.
+ * Returns the applied spec and the draft, each with a node's host replaced. Nothing is stored.
  * @throws {ProblemError} `leave.unknown`, `spec.*`
  */
 export async function withNewHost(
@@ -26,27 +26,27 @@ export async function withNewHost(
   node: string,
   host: NewHost,
 ): Promise<{ readonly spec: string; readonly draft: Draft }> {
-  const present = specIn(await presentSpec(workspace));
-  const names = present.nodes.map(({ name }) => name);
+  const applied = specIn(await presentSpec(workspace));
+  const names = applied.nodes.map(({ name }) => name);
   if (!names.includes(node)) throw new ProblemError(problem('leave.unknown', { node, nodes: names }));
   // the NIC of the lost host says nothing about the new one
-  const moved = (row: NodeDraft): NodeDraft => (row.name === node ? { ...row, ...host, interface: '' } : row);
-  const replaced = (draft: Draft): Draft => ({ ...draft, nodes: draft.nodes.map(moved) });
-  const typed = specOf(replaced(draftOf(present)));
-  if ('problems' in typed) throw new ProblemError(typed.problems[0].problem);
-  return { spec: typed.text, draft: replaced(await currentDraft(workspace)) };
+  const replaceHost = (row: NodeDraft): NodeDraft => (row.name === node ? { ...row, ...host, interface: '' } : row);
+  const replaceInDraft = (draft: Draft): Draft => ({ ...draft, nodes: draft.nodes.map(replaceHost) });
+  const parsed = specOf(replaceInDraft(draftOf(applied)));
+  if ('problems' in parsed) throw new ProblemError(parsed.problems[0].problem);
+  return { spec: parsed.text, draft: replaceInDraft(await currentDraft(workspace)) };
 }
 
 /** The nodes that earlier runs were to remove or replace. */
-async function removedBefore(workspace: Workspace): Promise<string[]> {
+async function listRemovedNodes(workspace: Workspace): Promise<string[]> {
   const names: string[] = [];
-  for await (const { order } of requestsOf(workspace)) if (order.operation === 'leave') names.push(...order.nodes);
+  for await (const { order: request } of requestsOf(workspace)) if (request.operation === 'leave') names.push(...request.nodes);
   return names;
 }
 
 /**
- * The runs that replace lost nodes: those that are still in the cluster leave, then an apply joins the hosts that their rows name
- * now. Take the next one only after a success.
+ * Yields the runs that replace lost nodes: one removes those still in the cluster, then an apply joins the hosts that the spec
+ * now lists under their names. Take the next run only after the previous one has succeeded.
  */
 export async function* replacementRuns(
   { workspace, spec, reach, allowUnsigned }: Pick<RunOptions, 'workspace' | 'spec' | 'reach' | 'allowUnsigned'>,
@@ -54,7 +54,7 @@ export async function* replacementRuns(
   bundle: string,
   signal: AbortSignal,
 ): AsyncGenerator<{ readonly request: AnyRequest; readonly reach: Reaching['reach']; readonly isLast: boolean }, undefined> {
-  const nodes = stillToLeave(names, spec, await readRecord(workspace.dir), await removedBefore(workspace));
+  const nodes = stillToLeave(names, spec, await readRecord(workspace.dir), await listRemovedNodes(workspace));
   const apply = await applyRequest(workspace, bundle);
   if (nodes.length > 0) {
     // a bundle that cannot be read is reported while the lost node can still come back
@@ -62,6 +62,6 @@ export async function* replacementRuns(
     const successor = { bundle: resolve(bundle), accepted: apply.accepted, allowUnsigned };
     yield { request: { operation: 'leave', nodes, gone: 'replaced', successor }, reach, isLast: false };
   }
-  // the lost host's key is forgotten
+  // reload the host keys, because the removal has deleted the lost host's key
   yield { request: apply, isLast: true, reach: { ...reach, hostKeys: await openHostKeys(workspace.knownHosts) } };
 }

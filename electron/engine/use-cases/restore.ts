@@ -29,18 +29,19 @@ import { endpointHostsSetting, listedEndpointHosts } from '../../../shared/spec/
 
 type Options = Omit<PlanOptions, 'request'>;
 
-/** The runs that lead back to a backup, in order. Start each only after the success of the one before. */
+/** The runs of a rollback, in order. Start each only after the previous one has succeeded. */
 export interface WayBack {
   readonly runs: readonly Pick<PlanOptions, 'request' | 'spec' | 'yaml'>[];
-  /** What the operator should know before the first. */
+  /** Notices to show before the first run. */
   readonly notices: readonly Problem[];
 }
 
 /**
- * Going back to a backup from before an upgrade: a reset, an apply with the backup's settings and the earlier bundle, and the restore.
- * What is done already is left out, so asking again goes on after an interruption. What the later runs need is checked before a reset.
- * @param path of the earlier bundle
- * @throws {ProblemError} `restore.*`, `bundle.*`, `check.*`, `ssh.*`; nothing was changed then
+ * Plans a rollback to a backup from before an upgrade: a reset, an apply with the backup's settings and the earlier bundle, and
+ * the restore. Completed runs are omitted, so calling it again resumes after an interruption. The prerequisites of the later runs
+ * are checked before the reset.
+ * @param path the earlier bundle
+ * @throws {ProblemError} `restore.*`, `bundle.*`, `check.*`, `ssh.*`; nothing has been changed then
  */
 export async function wayBack(options: Options, restore: RestoreRequest, path: string, signal: AbortSignal): Promise<WayBack> {
   const { workspace, reach, who, allowUnsigned = false } = options;
@@ -55,28 +56,28 @@ export async function wayBack(options: Options, restore: RestoreRequest, path: s
   const bundle = await openBundle(path, signal);
   try {
     const { kubernetes: version } = bundle.manifest;
-    const backup = kubernetesOf(from, backups);
-    if (minorOf(backup) !== minorOf(version))
-      throw new ProblemError(problem('restore.other-bundle', { backup, bundle: version }));
-    const present = await reachableSpec(workspace, options.spec);
-    const spec = earlierSpec(from, present, version);
+    const backupVersion = kubernetesOf(from, backups);
+    if (minorOf(backupVersion) !== minorOf(version))
+      throw new ProblemError(problem('restore.other-bundle', { backup: backupVersion, bundle: version }));
+    const currentSpec = await reachableSpec(workspace, options.spec);
+    const spec = buildEarlierSpec(from, currentSpec, version);
     const earlier = { spec, yaml: yaml(spec) };
     const accepted: Acceptance[] = [];
-    for await (const { order } of requestsOf(workspace))
-      if (needsBundle(order)) accepted.push(...acceptedFor(bundle.digest, order.accepted));
-    // masters that an interrupted reset has cleaned tell no version
+    for await (const { order: request } of requestsOf(workspace))
+      if (needsBundle(request)) accepted.push(...acceptedFor(bundle.digest, request.accepted));
+    // masters that an interrupted reset has already cleaned report no version
     const latest = await latestRequest(workspace);
     const isResetting = latest?.operation === 'reset' && latest.nodes === undefined;
     const deploy = { ...earlier, request: { operation: 'deploy', bundle: path, accepted } as const };
-    const restoring = { ...earlier, request: restore };
+    const restoreRun = { ...earlier, request: restore };
     const record = await readRecord(workspace.dir);
-    if (record?.stage !== 'standing') return { runs: [deploy, restoring], notices: [] };
+    if (record?.stage !== 'standing') return { runs: [deploy, restoreRun], notices: [] };
 
     const allowed = [...accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])];
     return await withVault(workspace, options, () =>
-      withFleet(present, reach, signal, async (fleet): Promise<WayBack> => {
-        const runs = await versionsOn(record, fleet, signal);
-        if (!isResetting && runs.every((one) => minorOf(one) === minorOf(version)))
+      withFleet(currentSpec, reach, signal, async (fleet): Promise<WayBack> => {
+        const runningVersions = await readVersions(record, fleet, signal);
+        if (!isResetting && runningVersions.every((running) => minorOf(running) === minorOf(version)))
           return { runs: [{ spec: options.spec, yaml: options.yaml, request: restore }], notices: [] };
         await checkBeforeReset({ ...options, spec }, { from, bundle, allowed }, fleet, signal);
         const reset = {
@@ -84,7 +85,7 @@ export async function wayBack(options: Options, restore: RestoreRequest, path: s
           yaml: options.yaml,
           request: { operation: 'reset', cluster: restore.cluster } as const,
         };
-        return { runs: [reset, deploy, restoring], notices: [problem('restore.way-back', { name: from.name, version })] };
+        return { runs: [reset, deploy, restoreRun], notices: [problem('restore.way-back', { name: from.name, version })] };
       }),
     );
   } finally {
@@ -93,22 +94,22 @@ export async function wayBack(options: Options, restore: RestoreRequest, path: s
 }
 
 /** The backup's settings, on the hosts that the cluster has now. */
-function earlierSpec({ record: { spec } }: Backup, today: ClusterSpec, version: string): ClusterSpec {
-  const { nodes, access } = today;
+function buildEarlierSpec({ record: { spec } }: Backup, current: ClusterSpec, version: string): ClusterSpec {
+  const { nodes, access } = current;
   return {
     ...spec,
     kubernetes: { ...spec.kubernetes, version },
     nodes,
     access,
-    ...endpointHostsSetting(listedEndpointHosts(today)),
+    ...endpointHostsSetting(listedEndpointHosts(current)),
   };
 }
 
 /** The recorded version, and that of each pod of the control plane: in an unfinished upgrade they differ. */
-async function versionsOn({ spec, nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
+async function readVersions({ spec, nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
   const masters = nodes.flatMap(({ name, master }) => (master && fleet.nodes.get(name)) || []);
-  const answers = await Promise.all(masters.map((master) => master.ask([run(15, versionsQuery)], signal)));
-  return [spec.kubernetes.version, ...answers.flatMap(([{ output }]) => controlPlaneVersionsIn(output))];
+  const results = await Promise.all(masters.map((master) => master.ask([run(15, versionsQuery)], signal)));
+  return [spec.kubernetes.version, ...results.flatMap(([{ output }]) => controlPlaneVersionsIn(output))];
 }
 
 async function checkBeforeReset(

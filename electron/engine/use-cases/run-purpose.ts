@@ -5,7 +5,10 @@ import { conditionOf } from '../workspace/condition.ts';
 import { readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-/** An apply on a deployed cluster is named after what it changes. Other requests stay as they are. @throws {ProblemError} `workspace.*` */
+/**
+ * Labels an apply on a deployed cluster with its purpose: change, add nodes or replace. Other requests are unchanged.
+ * @throws {ProblemError} `workspace.*`
+ */
 export async function withPurpose(workspace: Workspace, spec: ClusterSpec, request: AnyRequest): Promise<AnyRequest> {
   if (request.operation !== 'deploy') return request;
   const record = await readRecord(workspace.dir);

@@ -14,8 +14,8 @@ import type { Workspace } from '../workspace/workspace.ts';
 
 /** The path of the bundle for a cluster: the one in the draft, or the one of its latest deployment. */
 export async function findBundle(workspace: Workspace): Promise<string | undefined> {
-  const typed = (await workspace.readDraft())?.bundle ?? '';
-  return typed === '' ? (await latestDeployRequest(workspace))?.bundle : typed;
+  const draftBundle = (await workspace.readDraft())?.bundle ?? '';
+  return draftBundle === '' ? (await latestDeployRequest(workspace))?.bundle : draftBundle;
 }
 
 /** The version of Kubernetes in a bundle. @throws {ProblemError} `bundle.*` */
@@ -25,31 +25,32 @@ export async function kubernetesIn(path: string, signal: AbortSignal): Promise<s
   return bundle.manifest.kubernetes;
 }
 
-/** An apply that accepts what the latest one accepted, if its bundle is the same. */
+/** Builds an apply request with the findings that the latest apply accepted; they only count if the bundle is the same. */
 export async function applyRequest(workspace: Workspace, bundle: string, discardEdits = false): Promise<RequestOf<'deploy'>> {
   const accepted = (await latestDeployRequest(workspace))?.accepted ?? [];
   return { operation: 'deploy', bundle, accepted, ...(discardEdits && { discardEdits }) };
 }
 
 /** A verification with the given bundle, or with the one that was deployed. Undefined if no bundle is known. */
-export async function verifyRequest(workspace: Workspace, given?: string): Promise<RequestOf<'verify'> | undefined> {
+export async function verifyRequest(workspace: Workspace, bundleOverride?: string): Promise<RequestOf<'verify'> | undefined> {
   const deployed = await latestDeployRequest(workspace);
-  // a copy from a hand-over has no runs, and a bundle may have been moved and chosen again
-  const bundle = given ?? (deployed !== undefined && existsSync(deployed.bundle) ? deployed.bundle : await findBundle(workspace));
+  // a handover copy has no runs, and the bundle may have been moved and selected again
+  const bundle =
+    bundleOverride ?? (deployed !== undefined && existsSync(deployed.bundle) ? deployed.bundle : await findBundle(workspace));
   // a damaged draft must not prevent the tests
   const draft = await workspace.readDraft().catch(() => undefined);
   const accepted = [...(deployed?.accepted ?? []), ...(draft?.accepted ?? [])];
   return bundle === undefined ? undefined : { operation: 'verify', bundle, accepted };
 }
 
-/** A repair with the given bundle, or with the deployed one if its file is still there, or else without any. */
+/** Builds a repair request with the given bundle, else with the deployed one if its file still exists, else without one. */
 export async function repairRequest(
   workspace: Workspace,
-  { bundle: given, nodes, discardEdits }: Pick<RequestOf<'repair'>, 'bundle' | 'nodes' | 'discardEdits'>,
+  { bundle: bundleOverride, nodes, discardEdits }: Pick<RequestOf<'repair'>, 'bundle' | 'nodes' | 'discardEdits'>,
 ): Promise<RequestOf<'repair'>> {
-  const known = await verifyRequest(workspace, given);
-  const isUsable = known !== undefined && (given !== undefined || existsSync(known.bundle));
-  return { ...(isUsable && known), operation: 'repair', nodes, discardEdits };
+  const verification = await verifyRequest(workspace, bundleOverride);
+  const isUsable = verification !== undefined && (bundleOverride !== undefined || existsSync(verification.bundle));
+  return { ...(isUsable && verification), operation: 'repair', nodes, discardEdits };
 }
 
 export interface ResumeOptions {
@@ -78,9 +79,9 @@ export async function resumeRequest(
   const { confirmByName } = operationOf(request);
   if (confirmByName && 'cluster' in request && request.cluster === '') {
     const { name } = spec;
-    const typed = await askName(confirmByName.prompt(name));
-    if (typed !== name) throw new ProblemError(confirmByName.mismatch(typed, name));
-    request = { ...request, cluster: typed };
+    const typedName = await askName(confirmByName.prompt(name));
+    if (typedName !== name) throw new ProblemError(confirmByName.mismatch(typedName, name));
+    request = { ...request, cluster: typedName };
   }
   if (bundle !== undefined && needsBundle(request)) request = { ...request, bundle };
   return { request: skipBackup ? withoutBackup(request) : request, spec, yaml: request.spec, skipped };

@@ -24,16 +24,16 @@ export interface StartOptions extends Omit<RunOptions, keyof Reaching | 'run' | 
 
 export interface StartedRun {
   readonly run: string;
-  /** As it is stored. */
+  /** The request as it is stored. */
   readonly request: StartOptions['request'];
-  /** Settles when the lease is returned. @throws {ProblemError} what prevented the first step */
+  /** Settles when the lease is released. @throws {ProblemError} whatever prevented the first step */
   readonly ended: Promise<RunEnd | 'declined'>;
-  /** Resolves when the webhook was told of the end, with the reasons if that failed. */
+  /** Resolves when the webhook has been notified of the result, with the problems if that failed. */
   readonly announced: Promise<readonly Problem[]>;
 }
 
-/** In practice a lost host is given up sooner. */
-const inPractice: ReconnectPolicy = { ...persistence, within: 20_000, longestPause: 2_000 };
+/** Practice mode gives up on a lost host sooner. */
+const practiceReconnectPolicy: ReconnectPolicy = { ...persistence, within: 20_000, longestPause: 2_000 };
 
 /** Starts a run of any operation under the workspace's lease. Does not wait for its end. @throws {ProblemError} `workspace.held` */
 export async function startRun(options: StartOptions, listener: RunListener, signal: AbortSignal): Promise<StartedRun> {
@@ -61,34 +61,34 @@ async function execute(
 ): Promise<RunEnd | 'declined'> {
   const { workspace } = options;
   const journal = { isStarted: false };
-  const event = (one: RunEvent) => {
+  const event = (runEvent: RunEvent) => {
     journal.isStarted = true;
-    listener.event(one);
+    listener.event(runEvent);
   };
   try {
-    const limits = workspace.cluster.practice === true ? inPractice : undefined;
+    const reconnectPolicy = workspace.cluster.practice === true ? practiceReconnectPolicy : undefined;
     return await executeOperation(
-      { ...options, ...(await options.reaching()), run, persistence: limits },
+      { ...options, ...(await options.reaching()), run, persistence: reconnectPolicy },
       { ...listener, event },
       signal,
     );
   } catch (error) {
-    if (options.journalRefusal) await journalEnd(workspace, run, journal.isStarted, problemsOf(error, signal));
+    if (options.journalRefusal) await finishJournal(workspace, run, journal.isStarted, toProblems(error, signal));
     throw error;
   }
 }
 
 /** Ends the journal of a run that threw. Without problems it was cancelled. */
-async function journalEnd(workspace: Workspace, run: string, isStarted: boolean, problems: readonly Problem[]): Promise<void> {
+async function finishJournal(workspace: Workspace, run: string, isStarted: boolean, problems: readonly Problem[]): Promise<void> {
   const journal = await openJournal(workspace.journalOf(run), (text) => text).catch(() => undefined);
   if (journal === undefined) return;
-  const append = (happening: RunEventBody) => journal.append({ at: Date.now(), ...happening });
+  const append = (body: RunEventBody) => journal.append({ at: Date.now(), ...body });
   if (!isStarted) append({ type: 'run-started', run, cluster: workspace.cluster.name, steps: [] });
   append({ type: 'run-finished', outcome: problems.length === 0 ? 'cancelled' : 'failed', problems });
   await journal.close().catch(() => undefined);
 }
 
-function problemsOf(error: unknown, signal: AbortSignal): readonly Problem[] {
+function toProblems(error: unknown, signal: AbortSignal): readonly Problem[] {
   if (error instanceof ProblemError) return error.problems;
   if (signal.aborted) return [];
   const reason = error instanceof Error ? error.message : String(error);

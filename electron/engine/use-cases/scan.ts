@@ -7,8 +7,8 @@ import { saveScan } from '../workspace/scan.ts';
 import type { ClusterAccess } from './session.ts';
 
 /**
- * Compares the nodes with the benchmark, and keeps the result for the report. It scans the nodes that the cluster has, even if
- * rows were added to the spec or deleted from it since. Changes nothing on them.
+ * Checks the nodes against the CIS benchmark, and saves the result for the report. It scans the cluster's actual nodes, even if
+ * the spec has since gained or lost some. Changes nothing on them.
  */
 export async function scanNodes(
   { workspace, spec: current, reach }: ClusterAccess,

@@ -12,7 +12,7 @@ import { type Cluster, clusterAt, type ClusterLocation, type Workspace } from '.
 /** A cluster, and the means to connect to its hosts. Every use case that contacts hosts takes one. */
 export interface ClusterAccess extends Cluster, Reaching {}
 
-/** What a run needs in addition. */
+/** Cluster access, plus what a run needs. */
 export interface Session extends ClusterAccess {
   /** The request of the latest deployment. Its acceptances are valid only for its bundle. */
   readonly deployed: DeployRequest | undefined;
@@ -33,13 +33,13 @@ export interface SessionOptions extends Pick<Operator, 'local' | 'timeoutFactor'
   readonly vault: VaultAccess;
   /** A file or `fd:N` with secrets in addition to those in the vault. */
   readonly secretsFile: string | undefined;
-  /** Passes on one question of a host's login; undefined if nobody can be asked. */
+  /** Relays one keyboard-interactive prompt of a host; undefined without a terminal. */
   readonly askLogin: ((question: LoginQuestion, signal: AbortSignal) => Promise<string>) | undefined;
 }
 
 export interface LoginQuestion {
   readonly host: string;
-  /** One short line, so that a host cannot make it look like a question of this program. */
+  /** One short line, so that a host cannot imitate a prompt of Barque. */
   readonly text: string;
   /** Whether the answer may be shown while it is typed. */
   readonly echo: boolean;
@@ -64,8 +64,8 @@ export async function prepareOperator(workspace: Workspace, options: SessionOpti
     askSecret,
     local,
     timeoutFactor,
-    onFirstContact: oneAtATime(options.onFirstContact),
-    ask: oneAtATime(async ({ host, instruction, prompts }, abort) => {
+    onFirstContact: serialize(options.onFirstContact),
+    ask: serialize(async ({ host, instruction, prompts }, abort) => {
       if (askLogin === undefined)
         throw new ProblemError(problem('secrets.missing', { name: cutLine(prompts[0]?.text ?? '', 60) }, { host }));
       const answers: string[] = [];
@@ -78,11 +78,11 @@ export async function prepareOperator(workspace: Workspace, options: SessionOpti
   };
 }
 
-function oneAtATime<A extends readonly unknown[], R>(question: (...args: A) => R | Promise<R>): (...args: A) => Promise<R> {
-  let last: Promise<unknown> = Promise.resolve();
+function serialize<A extends readonly unknown[], R>(question: (...args: A) => R | Promise<R>): (...args: A) => Promise<R> {
+  let queue: Promise<unknown> = Promise.resolve();
   return (...args) => {
-    const answer = last.then(() => question(...args));
-    last = answer.catch(() => undefined);
+    const answer = queue.then(() => question(...args));
+    queue = answer.catch(() => undefined);
     return answer;
   };
 }

@@ -12,19 +12,19 @@ import type { Cluster } from './workspaces.ts';
 import type { ClusterAccess } from './session.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
-/** The state of a cluster, from the hosts that answer. Changes nothing on them. @throws {ProblemError} `cluster.identity-unknown` */
+/** The state of a cluster, from the reachable hosts. Changes nothing on them. @throws {ProblemError} `cluster.identity-unknown` */
 export async function clusterStatus({ workspace, spec, reach }: ClusterAccess, signal: AbortSignal): Promise<ClusterStatus> {
   const status = await withFleet(withEndpointHosts(spec), reach, signal, (fleet) => statusOf(workspace, spec, fleet, signal));
   await saveLastCheck(workspace, status);
   return status;
 }
 
-/** What the operator has given in advance for connecting to hosts. */
+/** The connection settings and secrets that the operator supplied in advance. */
 export type GivenAccess = Pick<Operator, 'given' | 'local' | 'inProcess' | 'timeoutFactor'>;
 
 /**
- * The health check before a document is made. It asks nobody, trusts no new host key, and ends in bounded time. Whatever prevents it is
- * part of the result.
+ * Runs the health check for a document. It never prompts, trusts no new host key, and has a time limit. Any problem that prevents
+ * it is part of the result.
  */
 export function healthForDocument(
   { workspace, spec }: Cluster,
@@ -48,7 +48,9 @@ export function healthForDocument(
   return presentHealth(workspace, { status, hide, seconds: checkSeconds(spec, access.timeoutFactor) }, signal);
 }
 
-/** Replaces the file at once, and readable by all, as node_exporter needs it. @throws {ProblemError} `export.unwritable` */
+/**
+ * Replaces the file atomically and makes it world-readable, as node_exporter requires. @throws {ProblemError} `export.unwritable`
+ */
 export const writeMetrics = (path: string, text: string): Promise<void> =>
   replaceFile(path, text, 0o644).catch((error: unknown) => {
     throw new ProblemError(problem('export.unwritable', { path, reason: reasonOf(error) }));

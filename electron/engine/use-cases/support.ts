@@ -7,7 +7,7 @@ import { prepareOperator, type SessionOptions } from './session.ts';
 import { clusterAt, type Workspace, workspaceAt } from './workspaces.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
-/** Help may be needed before the first deployment, when a workspace has no spec yet. */
+/** The source of a support bundle. Before the first deployment, a workspace may have no spec. */
 export interface SupportTarget {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec | undefined;
@@ -26,7 +26,7 @@ export async function openSupportTarget(options: SessionOptions, signal: AbortSi
   return { workspace, spec, reach };
 }
 
-/** Writes a support bundle from the workspace and the hosts that answer. @throws {ProblemError} `vault.locked`, `export.unwritable` */
+/** Writes a support bundle from the workspace and the reachable hosts. @throws {ProblemError} `vault.locked`, `export.unwritable` */
 export function createSupportBundle(
   { workspace, spec, reach }: SupportTarget,
   request: SupportRequest,

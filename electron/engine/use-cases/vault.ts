@@ -29,8 +29,8 @@ export interface VaultAccess {
   readonly onWarning: (warning: Problem) => void;
 }
 
-/** How often a person may type the passphrase. */
-const attempts = 3;
+/** How many times the passphrase may be typed. */
+const maxAttempts = 3;
 
 /**
  * Unlocks the vault of a workspace. A new vault is encrypted if there is a passphrase; one that stays plain causes a warning.
@@ -43,7 +43,7 @@ export async function openVault(workspace: Workspace, access: VaultAccess, signa
   if (state === 'unlocked') return;
   if (state === 'locked') return passphrase === undefined ? unlockByPrompt(workspace, access) : vault.unlock(passphrase);
   const isNew = (await vault.names()).length === 0;
-  // a folder that was copied or synchronised by half: a new vault would take the place of the one with the cluster's keys
+  // the workspace was only partly copied or synced: a new vault would replace the one with the cluster's keys
   const isLost = isNew && (await isBegun(dir)) && (await readKeyRecords(dir)).erased === undefined;
   const chosen = passphrase ?? (isNew && !isLost ? await access.askNewPassphrase?.(cluster.name) : undefined);
   if (isLost && chosen !== undefined)
@@ -60,7 +60,7 @@ async function unlockByPrompt({ dir, cluster, vault }: Workspace, { askPassphras
       return;
     } catch (error) {
       const isWrong = error instanceof ProblemError && error.problems[0].code === 'vault.wrong-passphrase';
-      if (!isWrong || attempt === attempts) throw error;
+      if (!isWrong || attempt === maxAttempts) throw error;
     }
   }
 }

@@ -66,7 +66,7 @@ export async function workspaceAt(location: ClusterLocation, create = false): Pr
  */
 export async function clusterAt({ file, dir }: ClusterLocation, create: boolean): Promise<Cluster> {
   if (file === undefined) return storedCluster(await openWorkspace(dir));
-  // it may be the file that an earlier release has applied
+  // parse it as a stored spec, because an earlier release may have applied this file
   const { spec, yaml } = await readSpec(file, 'stored');
   const path = dir ?? defaultWorkspace(file, spec.name);
   try {
@@ -86,7 +86,7 @@ export async function storedCluster(workspace: Workspace): Promise<Cluster> {
   return { workspace, spec: specIn(yaml), yaml };
 }
 
-/** The same, with the addresses and logins that were typed in the window since. */
+/** Like `storedCluster`, but with the addresses and logins that were since entered in the UI. */
 export async function presentCluster(workspace: Workspace): Promise<Cluster> {
   const yaml = await presentSpec(workspace);
   return { workspace, spec: specIn(yaml), yaml };

@@ -75,7 +75,7 @@ function buildHostCells(name: string, { found, cluster }: Surveyed, language: La
   const { facts, problems } = found.get(name) ?? {};
   if (facts === undefined) {
     const [problem] = problems ?? [];
-    return [problem === undefined ? msg.notChecked : explain(problem, language).what];
+    return [problem === undefined ? msg.notSeen : explain(problem, language).what];
   }
   const { hostname, os, arch, kernel, cgroup, cpus, memoryBytes, skewMs } = facts;
   return [

@@ -23,7 +23,7 @@ interface SurveyMessages {
   readonly roles: Readonly<Record<NodeDraft['roles'], string>>;
   readonly disk: (path: string, type: string, freeGb: number, sizeGb: number) => string;
   readonly occupant: (occupant: Occupant) => string;
-  readonly notChecked: string;
+  readonly notSeen: string;
   readonly findings: string;
   readonly severity: string;
   readonly severities: Readonly<Record<Severity, string>>;
@@ -80,7 +80,7 @@ export const surveyWords: Readonly<Record<Language, SurveyMessages>> = {
           return `remains of another cluster: ${conflict.paths.join(', ')}`;
       }
     },
-    notChecked: 'not checked',
+    notSeen: 'not checked',
     findings: 'Findings',
     severity: 'Severity',
     severities: { blocker: 'blocker', warning: 'warning' },
@@ -132,7 +132,7 @@ export const surveyWords: Readonly<Record<Language, SurveyMessages>> = {
           return `另一个集群的残留：${conflict.paths.join('、')}`;
       }
     },
-    notChecked: '尚未勘察',
+    notSeen: '尚未勘察',
     findings: '检查结果',
     severity: '级别',
     severities: { blocker: '阻断', warning: '警告' },
