@@ -1,12 +1,12 @@
 import { compareVersions } from '../catalog/upgrade-path.ts';
-import { layout } from '../model/layout.ts';
+import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 
 export const controlPlanePods = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
 /** Prints the images in a master's manifests. They say which version it runs, whatever a record says, also while its API server is down. */
-export const controlPlaneQuery: readonly string[] = [
+export const controlPlaneQuery = (layout: HostLayout): string[] => [
   ...['grep', '-h', 'image:'],
-  ...controlPlanePods.map((pod) => `${layout.staticPods}/${pod}.yaml`),
+  ...controlPlanePods.map((pod) => manifestPath(layout, pod)),
 ];
 
 /** The versions in the output of `controlPlaneQuery`, the oldest first. */

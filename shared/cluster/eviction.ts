@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { layout } from '../model/layout.ts';
 import { jsonIn } from '../model/text/json.ts';
+import { type HostLayout, kubectl } from '../model/host-layout.ts';
 
 // What prevents the eviction of pods. https://kubernetes.io/docs/tasks/administer-cluster/safely-drain-node/
 
@@ -56,15 +56,13 @@ const volumes = z.object({
   ),
 });
 
-const get = (...args: string[]): readonly string[] => [
-  ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, '--request-timeout=10s', 'get'],
-  ...[...args, '-o', 'json'],
-];
+const get = (layout: HostLayout, ...args: string[]): string[] => kubectl(layout, 'get', ...args, '-o', 'json');
 /** The input of `evictionOf`, from a master. */
-export const podsQuery = (hostname: string) => get('pods', '--all-namespaces', `--field-selector=spec.nodeName=${hostname}`);
-export const budgetsQuery = get('poddisruptionbudgets', '--all-namespaces');
+export const podsQuery = (layout: HostLayout, hostname: string) =>
+  get(layout, 'pods', '--all-namespaces', `--field-selector=spec.nodeName=${hostname}`);
+export const budgetsQuery = (layout: HostLayout) => get(layout, 'poddisruptionbudgets', '--all-namespaces');
 /** The input of `claimsBoundTo`. */
-export const volumesQuery = get('persistentvolumes');
+export const volumesQuery = (layout: HostLayout) => get(layout, 'persistentvolumes');
 
 type Pod = z.infer<typeof pods>['items'][number];
 type Budget = z.infer<typeof budgets>['items'][number];

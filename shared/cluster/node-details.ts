@@ -1,7 +1,7 @@
 import { z } from 'zod';
-import { layout } from '../model/layout.ts';
 import { atMost, said } from '../model/said.ts';
 import { jsonIn } from '../model/text/json.ts';
+import type { HostLayout } from '../model/host-layout.ts';
 
 /** The most pods and events that are shown of a node. */
 const most = 100;
@@ -81,7 +81,7 @@ export type ServiceLog = (typeof serviceLogs)[number];
 export const logLines = 300;
 
 /** The command that prints the end of a log. Those of static pods are read from the kubelet's files, which needs no API server. */
-export function logQuery(service: ServiceLog, isStacked: boolean): string[] {
+export function logQuery(layout: HostLayout, service: ServiceLog, isStacked: boolean): string[] {
   const journal = (...which: string[]) => [
     'journalctl',
     ...which,

@@ -1,15 +1,15 @@
 import { z } from 'zod';
 import { readReference, referenceName } from '../bundle/reference.ts';
-import { layout } from '../model/layout.ts';
 import { jsonIn } from '../model/text/json.ts';
+import { type HostLayout, kubectl } from '../model/host-layout.ts';
 
 // Without a registry, an evicted pod starts only on a node that has its image already.
 
 const fields = ['.metadata.name', '.spec.taints[*].effect', '.status.images[*].sizeBytes', '.status.images[*].names[*]'];
 
 /** The input of `nodeImagesIn`, from a master. */
-export const nodeImagesQuery: readonly string[] = [
-  ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, '--request-timeout=10s', 'get', 'nodes', '-o'],
+export const nodeImagesQuery = (layout: HostLayout): string[] => [
+  ...kubectl(layout, 'get', 'nodes', '-o'),
   `jsonpath={range .items[*]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`,
 ];
 

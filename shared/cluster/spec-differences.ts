@@ -40,7 +40,7 @@ const settingsOf = (spec: ClusterSpec): object => ({
 
 /** A node with the cluster's settings applied. Its roles say whether it is a master or a worker. */
 const nodeSettings = (spec: ClusterSpec, node: NodeSpec): object => ({
-  ...without(resolveNode(spec, node), ['name', 'master', 'worker']),
+  ...without(resolveNode(spec, node), ['name', 'master', 'worker', 'layout']),
   roles: [...node.roles].sort(),
 });
 

@@ -3,9 +3,9 @@ import type { ClusterRecord } from '../cluster/record.ts';
 import { stateOf } from '../cluster/state.ts';
 import { type ClusterStatus, endpointHostsIn, etcdWarnings, isWorking, meaningOf } from '../cluster/status.ts';
 import { endpointOf } from '../components/chosen.ts';
-import { layout } from '../model/layout.ts';
 import type { HostView, KubeNode, Observed } from '../model/observed.ts';
 import { said } from '../model/said.ts';
+import { barqueFiles } from '../model/layout.ts';
 import { problem } from '../problems/problem.ts';
 import { renewalObstacles } from '../spec/rules.ts';
 import { minor } from '../templates/kubeadm.ts';
@@ -120,7 +120,9 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
   });
   const components = new Map(own.map(({ one, running }) => [one.node.name, running]));
   const identities = new Map(record.nodes.map((identity) => [identity.hostname, identity]));
-  const stopped = new Set(nodes.filter(({ seen }) => !isActive(seen, layout.kubeletUnit)).map(({ node }) => node.hostname));
+  const stopped = new Set(
+    nodes.filter(({ node, seen }) => !isActive(seen, node.layout.kubeletUnit)).map(({ node }) => node.hostname),
+  );
   const working = new Map(
     [...objects.values()]
       .filter(({ name, ready }) => ready && !stopped.has(name))
@@ -162,7 +164,7 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
     const rest =
       how === undefined || how === 'learner'
         ? found
-        : found.filter(({ fix }) => fix?.kind !== 'start' || fix.unit !== layout.etcdUnit);
+        : found.filter(({ fix }) => fix?.kind !== 'start' || fix.unit !== one.node.layout.etcdUnit);
     const all = [...damaged, ...rest];
     return [...all, ...componentFindings(one, running, all)].map((diagnosis) => onHost(name, diagnosis));
   });
@@ -301,7 +303,7 @@ function upkeep({ status: { scheduled, condition }, record: { spec } }: Evidence
     ),
     ...when(scheduled?.overdue === true, () => warning('upkeep', problem('health.backup-overdue', {}))),
     ...unasked.map(({ node }) =>
-      unknown('upkeep', problem('health.not-observed', { what: layout.backups }, { host: node.name })),
+      unknown('upkeep', problem('health.not-observed', { what: barqueFiles.backups }, { host: node.name })),
     ),
     ...when(spec.backup === undefined, () => advice('upkeep', problem('health.backups-off', {}))),
     ...when(spec.certificates.autoRenew !== true, () => advice('upkeep', problem('health.renewal-off', { obstacles }))),

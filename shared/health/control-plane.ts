@@ -1,16 +1,16 @@
 import { controlPlanePods } from '../cluster/control-plane-versions.ts';
 import type { Answer } from '../cluster/health-report.ts';
 import { isServing } from '../cluster/state.ts';
-import { layout } from '../model/layout.ts';
 import { causesIn } from '../causes/recognise.ts';
 import type { EtcdDamage } from './problems/cluster.ts';
 import { problem } from '../problems/problem.ts';
-import { etcdFiles } from '../spec/etcd-files.ts';
 import { apiPort } from '../spec/resolve.ts';
 import { critical, type Diagnosis, unknown, warning } from './diagnosis.ts';
 import { evidenceFor, isExpected } from './drift.ts';
 import { etcdDatabase, type ExaminedNode, isActive, markers } from './inspection.ts';
-import { etcdSettingsPath, etcdUser, manifestPath } from './tracked.ts';
+import { etcdSettingsPath, etcdUser } from './tracked.ts';
+import { manifestPath } from '../model/host-layout.ts';
+import { etcdFilesOn } from '../spec/etcd-files.ts';
 
 /** Whether each static pod of a node, and its etcd member as `etcd`, works now. */
 export type Components = ReadonlyMap<string, Answer>;
@@ -28,24 +28,29 @@ export function componentsOn(
   isNotReady: (pod: string) => boolean,
 ): Components {
   const { spec, node, view, tracked, seen } = examined;
+  const { layout } = node;
   const lacks = (...paths: readonly string[]): boolean => paths.some((path) => faulty.has(path));
   // without its own tools Barque cannot ask, and a server that listens may be well
   const asked = (works: boolean, isBlind: boolean, port: number): Answer =>
     works ? 'yes' : isBlind && listens(examined, port) ? 'unknown' : 'no';
   const stacked = `${layout.kubernetesPki}/etcd`;
-  const { ca, client } = etcdFiles(spec);
-  const etcdTools = [`${layout.bin}/etcdctl`, ca, client.certificate, client.key, `${stacked}/ca.crt`];
+  const { ca, client } = etcdFilesOn(spec, layout);
+  const etcdTools = [layout.etcdctl, ca, client.certificate, client.key, `${stacked}/ca.crt`];
   const isEtcdBlind = lacks(...etcdTools, `${stacked}/healthcheck-client.crt`, `${stacked}/healthcheck-client.key`);
+  const kubeconfigs: Readonly<Record<string, string>> = {
+    'kube-controller-manager': layout.controllerManagerConf,
+    'kube-scheduler': layout.schedulerConf,
+  };
   const works = (pod: string): Answer => {
     if (pod === 'kube-apiserver')
-      return asked(view.api?.kind === 'answers', lacks(layout.adminConf, `${layout.bin}/kubectl`), apiPort(spec));
+      return asked(view.api?.kind === 'answers', lacks(layout.adminConf, layout.kubectl), apiPort(spec));
     // a stopped kubelet leaves its pods running, and their status outdated
     if (!seen.running.has(pod) || (isActive(seen, layout.kubeletUnit) && isNotReady(`${pod}-${node.hostname}`))) return 'no';
     // it keeps the kubeconfig that it was started with, which an expired file may have replaced
-    const end = seen.certificates.get(`/etc/kubernetes/${pod.replace('kube-', '')}.conf`) ?? Infinity;
+    const end = seen.certificates.get(kubeconfigs[pod] ?? '') ?? Infinity;
     return end < node.facts.clockMs ? 'unknown' : 'yes';
   };
-  const pods = tracked.staticPods.filter((pod) => pod !== 'etcd' && isExpected(examined, manifestPath(pod)));
+  const pods = tracked.staticPods.filter((pod) => pod !== 'etcd' && isExpected(examined, manifestPath(layout, pod)));
   return new Map([
     ...(node.master ? [['etcd', asked(isServing(view.etcd), isEtcdBlind, 2379)] as const] : []),
     ...pods.map((pod) => [pod, works(pod)] as const),
@@ -60,14 +65,14 @@ export function componentFindings(
 ): Diagnosis[] {
   const isExplained = (user: string): boolean =>
     others.some(({ problem: { code, params } }) => {
-      if (code === 'health.etcd-member-damaged') return user === etcdUser(spec);
+      if (code === 'health.etcd-member-damaged') return user === etcdUser(spec, node.layout);
       return code === 'drift.file-lost'
-        ? params['path'] === manifestPath(user)
+        ? params['path'] === manifestPath(node.layout, user)
         : params['unit'] === user && code !== 'drift.unit-disabled';
     });
   const passing = { mayPass: true } as const;
   return [...components].flatMap(([component, works]): Diagnosis[] => {
-    const user = component === 'etcd' ? etcdUser(spec) : component;
+    const user = component === 'etcd' ? etcdUser(spec, node.layout) : component;
     if (works === 'yes' || isExplained(user)) return [];
     if (works === 'unknown') return [unknown('redundancy', problem('health.not-observed', { what: component }))];
     const where = { evidence: evidenceFor(seen, user) };
@@ -84,8 +89,10 @@ export function componentFindings(
 }
 
 /** The flags of a master's etcd member, if they were read. An interrupted repair has the manifest in another place. */
-export const etcdSettingsOn = ({ spec, seen }: ExaminedNode): string | undefined =>
-  [etcdSettingsPath(spec), markers.repair].map((path) => seen.texts.get(path)).find((text) => text !== undefined && text !== '');
+export const etcdSettingsOn = ({ spec, node, seen }: ExaminedNode): string | undefined =>
+  [etcdSettingsPath(spec, node.layout), markers.repair]
+    .map((path) => seen.texts.get(path))
+    .find((text) => text !== undefined && text !== '');
 
 /** Somebody may have moved the member's data by hand. */
 function usesRecordedDirectory(examined: ExaminedNode): boolean {
@@ -108,7 +115,7 @@ export function etcdDamageOn(examined: ExaminedNode): EtcdDamage | undefined {
   if (!node.master || !usesRecordedDirectory(examined)) return undefined;
   if ((seen.files.get(etcdDatabase(node))?.size ?? 0) === 0) return 'missing';
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;
-  const log = seen.logs.get(etcdUser(spec)) ?? [];
+  const log = seen.logs.get(etcdUser(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);
   return causesIn(sinceLastStart).flatMap(({ cause }) => damages[cause.id] ?? [])[0];
 }

@@ -1,14 +1,15 @@
 import { load } from 'js-yaml';
 import { z } from 'zod';
 import { adviceDays } from '../cluster/advice.ts';
-import { layout, unitPath } from '../model/layout.ts';
+import { unitPath } from '../model/layout.ts';
 import { said } from '../model/said.ts';
+import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 import { diagnosticLines } from '../causes/diagnostic-lines.ts';
 import { problem } from '../problems/problem.ts';
 import { type BaselineEntry, settled } from './baseline.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
 import { type ExaminedNode, type Inspection, isFailing, markers } from './inspection.ts';
-import { manifestPath, type Tracked, type TrackedFile } from './tracked.ts';
+import type { Tracked, TrackedFile } from './tracked.ts';
 
 type Compared = Pick<ExaminedNode, 'tracked'> & { readonly seen: Pick<Inspection, 'baseline' | 'files'> };
 
@@ -28,11 +29,15 @@ export function editedFiles(examined: Compared): TrackedFile[] {
 const mostStrays = 20;
 
 /** The files that the kubelet takes for manifests, and that are not Barque's. */
-export const strayManifests = ({ staticPods }: Tracked, { manifests }: Pick<Inspection, 'manifests'>): string[] =>
+export const strayManifests = (
+  layout: HostLayout,
+  { staticPods }: Tracked,
+  { manifests }: Pick<Inspection, 'manifests'>,
+): string[] =>
   manifests
     .filter((name) => !name.startsWith('.') && !/\p{C}|\//u.test(name))
     .map((name) => `${layout.staticPods}/${name}`)
-    .filter((path) => !staticPods.some((pod) => manifestPath(pod) === path))
+    .filter((path) => !staticPods.some((pod) => manifestPath(layout, pod) === path))
     .slice(0, mostStrays);
 
 /** Whether a node has, or should have, the file at this path. */
@@ -69,7 +74,7 @@ function lostFiles(examined: ExaminedNode): Diagnosis[] {
     const how = size === undefined ? 'missing' : size === 0 ? 'empty' : isInvalid ? 'invalid' : undefined;
     if (how === undefined || (how === 'missing' && !required && !(path in entries))) return [];
     // the paused upgrade has it, and puts it back
-    if (path === manifestPath('kube-apiserver') && seen.files.has(markers.upgrade)) return [];
+    if (path === manifestPath(examined.node.layout, 'kube-apiserver') && seen.files.has(markers.upgrade)) return [];
     const found = problem('drift.file-lost', { path, how, user: isMinor ? '' : user });
     const fix = { kind: 'file', file, why: 'lost' } as const;
     return [isMinor ? advice('upkeep', found, { fix }) : warning(user.endsWith('.timer') ? 'upkeep' : 'reboot', found, { fix })];
@@ -86,8 +91,8 @@ function podIn(text = ''): string | undefined {
   }
 }
 
-const strays = ({ tracked, seen }: ExaminedNode): Diagnosis[] =>
-  strayManifests(tracked, seen).map((path) => {
+const strays = ({ node, tracked, seen }: ExaminedNode): Diagnosis[] =>
+  strayManifests(node.layout, tracked, seen).map((path) => {
     const name = podIn(seen.texts.get(path)) ?? '';
     const shown = said().parse(path);
     if (!tracked.staticPods.includes(name)) return advice('upkeep', problem('drift.manifest-foreign', { path: shown }));

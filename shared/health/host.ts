@@ -1,8 +1,8 @@
 import { removals } from '../catalog/removals.ts';
 import { littleSpace } from '../cluster/advice.ts';
 import { mountOf } from '../cluster/facts/mount-of.ts';
-import { layout } from '../model/layout.ts';
 import { said } from '../model/said.ts';
+import { barqueFiles } from '../model/layout.ts';
 import { assignmentOf } from '../plan/resources/sysctl-conf.ts';
 import { problem } from '../problems/problem.ts';
 import { minor } from '../templates/kubeadm.ts';
@@ -57,15 +57,20 @@ const mountsOf = ({ node }: ExaminedNode, more: readonly string[] = []) => [
 ];
 
 const disks = (examined: ExaminedNode): Diagnosis[] =>
-  mountsOf(examined, [layout.config, layout.state]).flatMap(({ path: mounted, freeBytes: free, sizeBytes: size, options }) => {
-    const path = shown(mounted);
-    const low = problem('health.disk-low', { path, free, size });
-    if (options?.includes('ro')) return [critical('works', problem('health.disk-read-only', { path }), { blocksRestart: true })];
-    if (size === 0 || free >= lowSpace * size) return [];
-    return [
-      free < littleSpace * size ? critical('works', low, free < leastFree ? { blocksRestart: true } : {}) : advice('works', low),
-    ];
-  });
+  mountsOf(examined, [barqueFiles.config, barqueFiles.state]).flatMap(
+    ({ path: mounted, freeBytes: free, sizeBytes: size, options }) => {
+      const path = shown(mounted);
+      const low = problem('health.disk-low', { path, free, size });
+      if (options?.includes('ro'))
+        return [critical('works', problem('health.disk-read-only', { path }), { blocksRestart: true })];
+      if (size === 0 || free >= lowSpace * size) return [];
+      return [
+        free < littleSpace * size
+          ? critical('works', low, free < leastFree ? { blocksRestart: true } : {})
+          : advice('works', low),
+      ];
+    },
+  );
 
 const linesOf = (text = ''): string[] =>
   text
@@ -110,9 +115,9 @@ function swap(examined: ExaminedNode): Diagnosis[] {
   const { node, seen } = examined;
   const sources = swapSources(examined);
   const isTolerated =
-    /^failSwapOn: *false/m.test(seen.texts.get(layout.kubeletConfig) ?? '') ||
+    /^failSwapOn: *false/m.test(seen.texts.get(node.layout.kubeletConfig) ?? '') ||
     examined.spec.merge.kubeadm.kubelet['failSwapOn'] === false ||
-    `${node.facts.kubeletArguments ?? ''} ${seen.texts.get(layout.kubeletFlags) ?? ''}`.includes('--fail-swap-on=false');
+    `${node.facts.kubeletArguments ?? ''} ${seen.texts.get(node.layout.kubeletFlags) ?? ''}`.includes('--fail-swap-on=false');
   return when(sources.length > 0 && !isTolerated, () =>
     warning('reboot', problem('health.swap', { sources }), {
       fix: { kind: 'host', resources: [{ kind: 'swap-off' }] },

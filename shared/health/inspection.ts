@@ -1,6 +1,7 @@
 import type { SiteNode } from '../cluster/site.ts';
-import { layout } from '../model/layout.ts';
 import type { HostView } from '../model/observed.ts';
+import { type HostLayout, containerBundles } from '../model/host-layout.ts';
+import { barqueFiles } from '../model/layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
 import type { Baseline, FileStates } from './baseline.ts';
 import type { Tracked } from './tracked.ts';
@@ -57,11 +58,11 @@ export const hostnameFile = '/etc/hostname';
 /** Files whose existence tells something. */
 export const markers = {
   container: '/run/systemd/container',
-  restore: '/etc/kubernetes/barque-restore-kube-apiserver.yaml',
+  restore: `${barqueFiles.stoppedManifests}/barque-restore-kube-apiserver.yaml`,
   /** Where an upgrade keeps the API server's manifest while it restarts a stacked member. */
-  upgrade: `${layout.state}/upgrade/stopped.yaml`,
+  upgrade: `${barqueFiles.state}/upgrade/stopped.yaml`,
   /** Where a repair keeps the manifest of a stacked member while it rebuilds it. */
-  repair: '/etc/kubernetes/barque-repair-etcd.yaml',
+  repair: `${barqueFiles.stoppedManifests}/barque-repair-etcd.yaml`,
 } as const;
 
 export const etcdDatabase = ({ storage }: SiteNode): string => `${storage.etcd}/member/snap/db`;
@@ -75,18 +76,16 @@ export const dataDirectories = ({ storage, master }: SiteNode): string[] => [
 
 /** The file of the unit that would mount a path (systemd-escape --path). */
 export const mountUnitOf = (path: string): string =>
-  `${layout.units}/${path.slice(1).replaceAll('-', '\\x2d').replaceAll('/', '-')}.mount`;
+  `${barqueFiles.units}/${path.slice(1).replaceAll('-', '\\x2d').replaceAll('/', '-')}.mount`;
 
 export const isActive = ({ units }: Pick<Inspection, 'units'>, unit: string): boolean => units.get(unit)?.active === 'active';
 
 /** systemd keeps restarting it. */
 export const isFailing = ({ active, sub }: UnitStatus): boolean => active === 'activating' && sub.startsWith('auto-restart');
 
-const bundles = `${layout.run}/containerd/io.containerd.runtime.v2.task/k8s.io`;
-
 /** The pod and name of every running container. It needs no containerd, which its containers outlive. */
-export const runningQuery: readonly string[] = [
-  ...['find', bundles, '-mindepth', '2', '-maxdepth', '2', '-name', 'config.json'],
+export const runningQuery = (layout: HostLayout): string[] => [
+  ...['find', containerBundles(layout), '-mindepth', '2', '-maxdepth', '2', '-name', 'config.json'],
   ...['-exec', 'grep', '-H', '-o', '-E', '"io.kubernetes.cri.(container|sandbox)-name":"[^"]*"', '{}', '+'],
 ];
 

@@ -1,5 +1,5 @@
 import { etcdProgram, kubernetesPrograms, registryProgram } from '../catalog/programs.ts';
-import { kubeletClient, type Leaf, leavesOf } from '../cluster/certificates/leaves.ts';
+import { type Leaf, leavesOf } from '../cluster/certificates/leaves.ts';
 import { controlPlanePods } from '../cluster/control-plane-versions.ts';
 import { type ClusterRecord, specsIn } from '../cluster/record.ts';
 import type { SiteNode } from '../cluster/site.ts';
@@ -7,8 +7,9 @@ import { endpointOf, hardeningOf, networkOf, registryOf, runtimeOf } from '../co
 import { firewallPaths, firewallUnit } from '../components/firewall/opened.ts';
 import { holdsSecret } from '../model/content.ts';
 import { layout, unitPath } from '../model/layout.ts';
+import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 import type { ClusterSpec } from '../spec/cluster-spec.ts';
-import { etcdFiles } from '../spec/etcd-files.ts';
+import { etcdFiles, etcdFilesOn } from '../spec/etcd-files.ts';
 import { autoRenewal } from '../templates/auto-renewal.ts';
 import { hardenedBy, kubeletPatchFile } from '../templates/kubeadm.ts';
 import { modulesFile } from '../templates/modules.ts';
@@ -46,12 +47,11 @@ export interface Tracked {
   readonly staticPods: readonly string[];
 }
 
-export const manifestPath = (pod: string): string => `${layout.staticPods}/${pod}.yaml`;
-export const kubeletConf = '/etc/kubernetes/kubelet.conf';
-export const etcdUser = ({ etcd }: ClusterSpec): string => (etcd.topology === 'external' ? layout.etcdUnit : 'etcd');
+export const etcdUser = ({ etcd }: ClusterSpec, { etcdUnit }: HostLayout): string =>
+  etcd.topology === 'external' ? etcdUnit : 'etcd';
 /** The file with the flags of a master's etcd member. */
-export const etcdSettingsPath = (spec: ClusterSpec): string =>
-  spec.etcd.topology === 'external' ? etcdFiles(spec).environment : manifestPath('etcd');
+export const etcdSettingsPath = (spec: ClusterSpec, host: HostLayout): string =>
+  spec.etcd.topology === 'external' ? etcdFilesOn(spec, host).environment : manifestPath(host, 'etcd');
 
 const kubelet = layout.kubeletUnit;
 const pki = layout.kubernetesPki;
@@ -87,7 +87,7 @@ export function trackedOn(record: ClusterRecord, node: SiteNode, more: readonly 
 function trackedBy(spec: ClusterSpec, node: SiteNode, hasSkips: boolean): Tracked {
   const runtime = runtimeOf(spec.runtime).unit;
   const endpointPods = (endpointOf(spec.endpoint).pods ?? []).filter(({ on }) => (on === 'masters') === node.master);
-  const ofEndpoint = endpointPods.flatMap(({ name, files }) => config(name, ...files, manifestPath(name)));
+  const ofEndpoint = endpointPods.flatMap(({ name, files }) => config(name, ...files, manifestPath(layout, name)));
   const unlessSkipped = (files: TrackedFile[]): TrackedFile[] => (hasSkips ? optional(files) : files);
   const isStacked = spec.etcd.topology === 'stacked';
   const files = [
@@ -115,7 +115,7 @@ function nodeFiles(spec: ClusterSpec, { facts }: SiteNode): TrackedFile[] {
     ...of('program')('CNI', ...network.programs.map((name) => `${layout.cniBin}/${name.replace('cni-', '')}`)),
     ...config(runtime.unit, layout.containerdConfig, unitPath(runtime.unit)),
     ...config(kubelet, unitPath(kubelet), `${unitPath(kubelet)}.d/10-kubeadm.conf`, layout.kubeletConfig, layout.kubeletFlags),
-    ...credential(kubelet, kubeletConf),
+    ...credential(kubelet, layout.kubeletConf),
     ...authority(kubelet, `${pki}/ca.crt`),
     ...config(undefined, modulesFile.path, sysctlFile({}).path),
     ...optional(config(kubelet, `${layout.config}/resolv.conf`)),
@@ -145,15 +145,15 @@ function masterFiles(spec: ClusterSpec): TrackedFile[] {
     spec.etcd.topology === 'external'
       ? [
           ...programs(layout.etcdUnit, etcdProgram),
-          ...config(layout.etcdUnit, etcdSettingsPath(spec), unitPath(layout.etcdUnit)),
+          ...config(layout.etcdUnit, etcdSettingsPath(spec, layout), unitPath(layout.etcdUnit)),
           ...authority(layout.etcdUnit, etcdFiles(spec).ca),
         ]
-      : [...config('etcd', etcdSettingsPath(spec)), ...authority('etcd', `${pki}/etcd/ca.crt`)];
+      : [...config('etcd', etcdSettingsPath(spec, layout)), ...authority('etcd', `${pki}/etcd/ca.crt`)];
   return [
     ...etcd,
     ...programs(undefined, 'etcdctl'),
     ...optional(programs(undefined, 'etcdutl')),
-    ...controlPlanePods.flatMap((pod) => config(pod, manifestPath(pod))),
+    ...controlPlanePods.flatMap((pod) => config(pod, manifestPath(layout, pod))),
     ...authority('kube-apiserver', `${pki}/front-proxy-ca.crt`),
     ...credential('kube-apiserver', `${pki}/sa.key`, `${pki}/sa.pub`),
     ...credential('kube-controller-manager', `${pki}/ca.key`, ...(spec.certificates.parent ? [layout.kubernetesAnchor] : [])),
@@ -193,7 +193,7 @@ function leafFiles(spec: ClusterSpec, leaf: Leaf): TrackedFile[] {
   const { lies } = leaf.on;
   const path = lies.as === 'pair' ? lies.certificate : lies.path;
   const file = { path, kind: 'credential', user: userOf(spec, leaf, path), required: true, leaf } as const;
-  if (lies.as !== 'pair') return [{ ...file, certificate: path === kubeletClient ? 'with-key' : 'kubeconfig' }];
+  if (lies.as !== 'pair') return [{ ...file, certificate: lies.as === 'bundle' ? 'with-key' : 'kubeconfig' }];
   const pair = [
     { ...file, path: lies.key },
     { ...file, certificate: 'pem' },
@@ -209,5 +209,5 @@ function userOf(spec: ClusterSpec, { group }: Leaf, path: string): string | unde
   if (group === 'registry') return layout.registryUnit;
   if (path === layout.adminConf || path.includes('healthcheck-client')) return undefined;
   if (group === 'kubeconfigs') return path.replace(/^.*\/(.+)\.conf$/, 'kube-$1');
-  return group === 'etcd' && /\/(server|peer)\./.test(path) ? etcdUser(spec) : 'kube-apiserver';
+  return group === 'etcd' && /\/(server|peer)\./.test(path) ? etcdUser(spec, layout) : 'kube-apiserver';
 }

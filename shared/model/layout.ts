@@ -1,5 +1,7 @@
-/** Barque's own files on a node. */
-export const layout = {
+import type { HostLayout } from './host-layout.ts';
+
+/** Barque's own state, which is in the same place on every host, whoever installed it. */
+export const barqueFiles = {
   /** State: leases, supervised commands, backups of changed files, the blob store. */
   state: '/var/lib/barque',
   /** The uid of the cluster that the host belongs to. */
@@ -22,11 +24,50 @@ export const layout = {
   backups: '/var/lib/barque/backups',
   config: '/etc/barque',
   run: '/run/barque',
-  bin: '/opt/barque/bin',
+  manifests: '/etc/barque/manifests',
+  units: '/etc/systemd/system',
+  registryUnit: 'barque-registry.service',
+  /** Where static pod manifests are kept while their pods must not run. */
+  stoppedManifests: '/etc/kubernetes',
+} as const;
+
+const bin = '/opt/barque/bin';
+
+/** The layout of the hosts that Barque installs. */
+export const barqueLayout = {
+  kubectl: `${bin}/kubectl`,
+  kubeadm: `${bin}/kubeadm`,
+  etcd: `${bin}/etcd`,
+  etcdctl: `${bin}/etcdctl`,
+  etcdutl: `${bin}/etcdutl`,
+  /** Found by `nodePath`. */
+  ctr: 'ctr',
+  kubeletUnit: 'kubelet.service',
+  containerdUnit: 'barque-containerd.service',
+  etcdUnit: 'barque-etcd.service',
+  containerdSocket: '/run/barque/containerd/containerd.sock',
+  containerdState: '/run/barque/containerd',
+  staticPods: '/etc/kubernetes/manifests',
+  kubernetesPki: '/etc/kubernetes/pki',
+  adminConf: '/etc/kubernetes/admin.conf',
+  controllerManagerConf: '/etc/kubernetes/controller-manager.conf',
+  schedulerConf: '/etc/kubernetes/scheduler.conf',
+  kubeletConf: '/etc/kubernetes/kubelet.conf',
+  /** Where kubeadm writes the kubelet's files, wherever the kubelet has its data. */
+  kubeletConfig: '/var/lib/kubelet/config.yaml',
+  kubeletFlags: '/var/lib/kubelet/kubeadm-flags.env',
+  kubeletDropIn: '/etc/systemd/system/kubelet.service.d/10-kubeadm.conf',
+  kubeletPki: '/var/lib/kubelet/pki',
+} as const satisfies HostLayout;
+
+/** All that Barque puts on a host. Only for code that installs, upgrades, repairs or removes it; other code uses `node.layout`. */
+export const layout = {
+  ...barqueFiles,
+  ...barqueLayout,
+  bin,
   /** The store for programs, until the hand-over. /var is often another file system, from which each would have to be copied. */
   programStore: '/opt/barque/blobs',
   cniBin: '/opt/cni/bin',
-  containerdSocket: '/run/barque/containerd/containerd.sock',
   containerdConfig: '/etc/barque/containerd.toml',
   /**
    * Where containerd finds the registry for each image name: one directory for the cluster's own registry and one for the
@@ -35,25 +76,13 @@ export const layout = {
   registryHosts: '/var/lib/barque/registries',
   /** The registry on the masters: its configuration and its certificate. */
   registry: '/etc/barque/registry',
-  registryUnit: 'barque-registry.service',
   kubeadmConfig: '/etc/barque/kubeadm.yaml',
-  /** Where kubeadm writes the kubelet's files, wherever the kubelet has its data. */
-  kubeletConfig: '/var/lib/kubelet/config.yaml',
   kubeletInstanceConfig: '/var/lib/kubelet/instance-config.yaml',
-  kubeletFlags: '/var/lib/kubelet/kubeadm-flags.env',
   joinCredential: '/etc/barque/join.conf',
-  manifests: '/etc/barque/manifests',
   etcdPki: '/etc/etcd/pki',
-  kubernetesPki: '/etc/kubernetes/pki',
   /** A self-signed certificate with the name and key of the Kubernetes CA, if the company's CA signed the real one. */
   kubernetesAnchor: '/etc/kubernetes/pki/ca-self-signed.crt',
-  staticPods: '/etc/kubernetes/manifests',
-  adminConf: '/etc/kubernetes/admin.conf',
   superAdminConf: '/etc/kubernetes/super-admin.conf',
-  units: '/etc/systemd/system',
-  etcdUnit: 'barque-etcd.service',
-  containerdUnit: 'barque-containerd.service',
-  kubeletUnit: 'kubelet.service',
 } as const;
 
 /** The unit files that Barque writes. */

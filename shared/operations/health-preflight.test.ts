@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { critical, warning } from '../health/diagnosis.ts';
-import { manifestPath } from '../health/tracked.ts';
 import { layout } from '../model/layout.ts';
+import { manifestPath } from '../model/host-layout.ts';
 import type { Resource } from '../plan/resources/resource.ts';
 import { problem } from '../problems/problem.ts';
 import { healthPreflight } from './health-preflight.ts';
 
-const scheduler = [manifestPath('kube-scheduler'), 'kube-scheduler'] as const;
+const scheduler = [manifestPath(layout, 'kube-scheduler'), 'kube-scheduler'] as const;
 const kubelet = [layout.kubeletConfig, layout.kubeletUnit] as const;
 const restart: Resource = { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [] };
 const pods = (component: string): Resource => ({
@@ -25,7 +25,12 @@ test.each<[string, readonly [string, string], Resource[], 'refused' | 'warnings'
   const lost = warning('reboot', found, {
     fix: { kind: 'file', why: 'lost', file: { path, user, kind: 'config', required: true } },
   });
-  const result = healthPreflight([lost], { changesOn: () => changes, isResumed: false, protectsEdits: false });
+  const result = healthPreflight([lost], {
+    layoutOn: () => layout,
+    changesOn: () => changes,
+    isResumed: false,
+    protectsEdits: false,
+  });
   expect(result).toEqual({ refused: [], warnings: [], [expected]: [found] });
 });
 
@@ -35,6 +40,7 @@ test('a stopped kubelet refuses the restart of a static pod, unless it is starte
     problem('drift.unit-stopped', { unit: layout.kubeletUnit, state: 'inactive' }, { host: 'm1' }),
   );
   const refusals = (...changes: Resource[]) =>
-    healthPreflight([stopped], { changesOn: () => changes, isResumed: false, protectsEdits: false }).refused.length;
+    healthPreflight([stopped], { layoutOn: () => layout, changesOn: () => changes, isResumed: false, protectsEdits: false })
+      .refused.length;
   expect([refusals(pods('etcd'), restart), refusals(restart, pods('etcd')), refusals(written)]).toEqual([1, 0, 0]);
 });

@@ -36,7 +36,7 @@ export function powerSheet(spec: ClusterSpec, practice: boolean, language: Langu
       },
       { heading: msg.shutDown },
       { text: msg.save },
-      { commands: [`${layout.bin}/${etcdctl(etcdClientPkiOf(spec))} snapshot save /root/before-shutdown.db`] },
+      { commands: [`${layout.bin}/${etcdctl(etcdClientPkiOf(spec, layout))} snapshot save /root/before-shutdown.db`] },
       { text: msg.stop },
       { commands: ['systemctl stop kubelet', `${ctr} tasks ls -q | xargs -r -n 1 ${ctr} tasks kill`, `${ctr} tasks ls -q`] },
       { text: msg.off },

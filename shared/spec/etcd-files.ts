@@ -1,26 +1,9 @@
 import { layout } from '../model/layout.ts';
+import type { EtcdFiles, HostLayout } from '../model/host-layout.ts';
 import type { ClusterSpec } from './cluster-spec.ts';
 
-interface CertificateFiles {
-  readonly certificate: string;
-  readonly key: string;
-}
-
-/** The file names of an external etcd member. */
-export interface EtcdFiles {
-  readonly directory: string;
-  /** The CA certificate. */
-  readonly ca: string;
-  readonly server: CertificateFiles;
-  readonly peer: CertificateFiles;
-  /** The client certificate of API servers and etcdctl. */
-  readonly client: CertificateFiles;
-  /** The environment file of the unit. */
-  readonly environment: string;
-}
-
 const certificateLayout = (directory: string, crt: string, key: string): Omit<EtcdFiles, 'environment'> => {
-  const pair = (name: string): CertificateFiles => ({
+  const pair = (name: string): EtcdFiles['server'] => ({
     certificate: `${directory}/${name}${crt}`,
     key: `${directory}/${name}${key}`,
   });
@@ -32,4 +15,9 @@ const layouts: Record<ClusterSpec['etcd']['files'], EtcdFiles> = {
   classic: { ...certificateLayout(`${layout.kubernetesPki}/etcd`, '.pem', '-key.pem'), environment: '/etc/etcd.env' },
 };
 
+/** The files of an external member that Barque installs. */
 export const etcdFiles = ({ etcd }: Pick<ClusterSpec, 'etcd'>): EtcdFiles => layouts[etcd.files];
+
+/** The files of the external member on a host. */
+export const etcdFilesOn = (spec: Pick<ClusterSpec, 'etcd'>, { externalEtcd }: HostLayout): EtcdFiles =>
+  externalEtcd ?? etcdFiles(spec);

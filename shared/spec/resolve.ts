@@ -1,5 +1,7 @@
 import { endpointOf } from '../components/chosen.ts';
 import type { Access, ClusterSpec, NodeSpec } from './cluster-spec.ts';
+import type { HostLayout } from '../model/host-layout.ts';
+import { barqueLayout } from '../model/layout.ts';
 
 /** The paths of one node's data. */
 export interface NodeStorage {
@@ -16,6 +18,7 @@ export interface ResolvedNode extends Omit<NodeSpec, 'access' | 'storage' | 'nod
   readonly nodeAddress: string;
   readonly access: Access;
   readonly storage: NodeStorage;
+  readonly layout: HostLayout;
   /** Whether it runs the API server, and therefore etcd. */
   readonly master: boolean;
   /** Whether it runs normal pods. A master may do so too. */
@@ -61,12 +64,13 @@ export function resolveStorage(spec: Pick<ClusterSpec, 'storage'>, node?: NodeSp
   return { etcd: pick('etcd'), containerd: pick('containerd'), kubelet: pick('kubelet'), logs: pick('logs') };
 }
 
-/** The node with its effective login, paths and node address. */
+/** The node with its effective login, paths and node address. This is the one place that chooses a host's layout. */
 export const resolveNode = (spec: Pick<ClusterSpec, 'access' | 'storage'>, node: NodeSpec): ResolvedNode => ({
   ...node,
   nodeAddress: node.nodeAddress ?? node.address,
   access: node.access ?? spec.access,
   storage: resolveStorage(spec, node),
+  layout: barqueLayout,
   master: node.roles.includes('master'),
   worker: node.roles.includes('worker'),
 });

@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { endpointOf } from '../../../shared/components/chosen.ts';
-import { layout } from '../../../shared/model/layout.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError, type Problem } from '../../../shared/problems/problem.ts';
 import { masters } from '../../../shared/spec/resolve.ts';
 import { commandLine } from '../../../shared/model/text/shell-words.ts';
+import type { HostLayout } from '../../../shared/model/host-layout.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import type { Node } from '../node/node.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
-import { kubectl } from './health/kubernetes.ts';
+import { quickKubectl } from './health/kubernetes.ts';
 import { evidenceOf } from '../ssh/evidence.ts';
 
 // Facts: https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/
@@ -31,13 +31,9 @@ const token = /^[a-z0-9]{6}\.[a-z0-9]{16}$/;
 /** The id of a token, which is not secret. */
 export const tokenId = z.string().regex(/^[a-z0-9]{6}$/);
 
-const kubeadmToken = (...args: readonly string[]) => [
-  `${layout.bin}/kubeadm`,
-  'token',
-  ...args,
-  '--kubeconfig',
-  layout.adminConf,
-];
+const kubeadmToken =
+  (...args: readonly string[]) =>
+  (layout: HostLayout): string[] => [layout.kubeadm, 'token', ...args, '--kubeconfig', layout.adminConf];
 
 /**
  * Creates a token that is valid for this many minutes. kubeadm creates it on a master, and it comes back as output. It is secret
@@ -53,10 +49,12 @@ export async function createToken(fleet: Fleet, minutes: number, signal: AbortSi
 /** All tokens, without their secrets. @throws {ProblemError} `token.failed` */
 export async function listTokens(fleet: Fleet, signal: AbortSignal): Promise<BootstrapToken[]> {
   const fields = ['token-id', 'expiration', 'description'].map((field) => `{.data.${field}}`).join('{"\\t"}');
-  const argv = kubectl(
-    ...['get', 'secrets', '--namespace=kube-system', '--field-selector=type=bootstrap.kubernetes.io/token'],
-    ...['-o', `jsonpath={range .items[*]}${fields}{"\\n"}{end}`],
-  );
+  const argv = (layout: HostLayout) =>
+    quickKubectl(
+      layout,
+      ...['get', 'secrets', '--namespace=kube-system', '--field-selector=type=bootstrap.kubernetes.io/token'],
+      ...['-o', `jsonpath={range .items[*]}${fields}{"\\n"}{end}`],
+    );
   const { output } = await onAnyMaster(fleet, 'list', argv, signal);
   return tokensIn(output);
 }
@@ -101,7 +99,7 @@ export function joinCommand(spec: ClusterSpec, secretToken: string, pin: string)
 async function onAnyMaster(
   fleet: Fleet,
   verb: 'create' | 'list' | 'delete',
-  argv: readonly string[],
+  argv: (layout: HostLayout) => readonly string[],
   signal: AbortSignal,
   understood: (answer: CommandResult) => boolean = () => true,
 ): Promise<CommandResult> {
@@ -115,7 +113,7 @@ async function onAnyMaster(
   throw new ProblemError(first, ...more);
 }
 
-async function askOf(node: Node, argv: readonly string[], signal: AbortSignal): Promise<CommandResult> {
-  const [answer] = await node.ask([run(30, argv)], signal);
+async function askOf(node: Node, argv: (layout: HostLayout) => readonly string[], signal: AbortSignal): Promise<CommandResult> {
+  const [answer] = await node.ask([run(30, argv(node.layout))], signal);
   return answer;
 }

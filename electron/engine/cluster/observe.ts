@@ -4,14 +4,13 @@ import { etcdViewOf } from '../../../shared/cluster/etcd-answers.ts';
 import { leftoverPaths } from '../../../shared/preflight/leftovers.ts';
 import type { FactsQuery } from '../../../shared/cluster/facts/query.ts';
 import type { HostFacts } from '../../../shared/model/facts.ts';
-import { layout } from '../../../shared/model/layout.ts';
-import { etcdutl } from '../../../shared/cluster/backups/backup.ts';
 import type { HostView, Observed } from '../../../shared/model/observed.ts';
+import type { HostLayout } from '../../../shared/model/host-layout.ts';
+import { barqueFiles } from '../../../shared/model/layout.ts';
 import type { ClusterSpec, NodeSpec } from '../../../shared/spec/cluster-spec.ts';
-import { etcdClientPkiOf } from '../../../shared/operations/planner/etcd.ts';
+import { etcdClientPkiOf, etcdServerFilesOf } from '../../../shared/operations/planner/etcd.ts';
 import { etcdOwnStatusQuery } from '../../../shared/cluster/health/etcd-leader.ts';
 import { etcdMembersQuery } from '../../../shared/cluster/health/etcd-members.ts';
-import { etcdFiles } from '../../../shared/spec/etcd-files.ts';
 import { apiPort, resolveNode } from '../../../shared/spec/resolve.ts';
 import { concurrently } from '../util/concurrently.ts';
 import type { Fleet } from '../hosts/fleet.ts';
@@ -20,7 +19,7 @@ import type { Results } from '../node/ask.ts';
 import { probeWith } from '../node/facts.ts';
 import type { Node } from '../node/node.ts';
 import { read, run } from '../node/verbs.ts';
-import { kubectl } from './health/kubernetes.ts';
+import { quickKubectl } from './health/kubernetes.ts';
 import { ownQueryOf, probeQueryOf } from './survey/survey.ts';
 
 /** The facts of the hosts, and the state of the cluster on them. */
@@ -74,10 +73,11 @@ async function lookAtHost(
   signal: AbortSignal,
 ): Promise<{ facts: HostFacts; view: HostView }> {
   const { master, nodeAddress, storage } = resolveNode(spec, row);
+  const { layout } = node;
   const members = [...new Set([...leftoverPaths, `${storage.etcd}/member`])];
-  const paths = [...new Set([...query.paths, ...members, layout.completed, etcdutl])];
+  const paths = [...new Set([...query.paths, ...members, barqueFiles.completed, layout.etcdutl])];
   const probed = master
-    ? await probeWith(node, { ...query, paths }, [look('kubeadm'), ...questionsFor(spec, nodeAddress)], signal)
+    ? await probeWith(node, { ...query, paths }, [look('kubeadm'), ...questionsFor(spec, layout, nodeAddress)], signal)
     : await probeWith(node, { ...query, paths }, [look('kubeadm')], signal);
   const { facts, answers } = probed;
   const [kubeadm, ...asked] = answers;
@@ -88,10 +88,10 @@ async function lookAtHost(
       reached: true,
       ...(facts.cluster !== undefined && { mark: facts.cluster }),
       signs: members.filter((path) => facts.present.includes(path)),
-      completed: facts.present.includes(layout.completed),
+      completed: facts.present.includes(barqueFiles.completed),
       kubeadmStarted: kubeadm.state !== 'none',
       machineId: facts.machineId,
-      ...(asked.length !== 0 && masterView(spec, asked)),
+      ...(asked.length !== 0 && masterView(spec, layout, asked)),
     },
   };
 }
@@ -101,19 +101,17 @@ type Answers = Results<ReturnType<typeof questionsFor>>;
 /** The answers of a master's own etcd member and API server. */
 function masterView(
   spec: ClusterSpec,
+  layout: HostLayout,
   [status, list, api, ...certificates]: Answers,
 ): Pick<HostView, 'etcd' | 'api' | 'expired'> {
   const etcd = etcdViewOf(status.output, list.output);
-  const expired = servingCertificates(spec).filter((_, i) => hasExpired(certificates[i]));
+  const expired = servingCertificates(spec, layout).filter((_, i) => hasExpired(certificates[i]));
   return { api: apiViewOf(api), ...(etcd && { etcd }), ...(expired.length > 0 && { expired }) };
 }
 
 /** The certificates of an API server and of an etcd member. */
-const servingCertificates = (spec: ClusterSpec) =>
-  [
-    `${layout.kubernetesPki}/apiserver.crt`,
-    spec.etcd.topology === 'external' ? etcdFiles(spec).server.certificate : `${layout.kubernetesPki}/etcd/server.crt`,
-  ] as const;
+const servingCertificates = (spec: ClusterSpec, layout: HostLayout) =>
+  [`${layout.kubernetesPki}/apiserver.crt`, etcdServerFilesOf(spec, layout).certificate] as const;
 /** In bytes; a certificate has a few thousand. */
 const LARGEST = 64 * 1024;
 
@@ -129,15 +127,15 @@ function hasExpired(pem: Buffer | undefined): boolean {
   }
 }
 
-const questionsFor = (spec: ClusterSpec, nodeAddress: string) => {
-  const pki = etcdClientPkiOf(spec);
-  const etcdctl = `${layout.bin}/etcdctl`;
-  const [server, member] = servingCertificates(spec);
+const questionsFor = (spec: ClusterSpec, layout: HostLayout, nodeAddress: string) => {
+  const pki = etcdClientPkiOf(spec, layout);
+  const { etcdctl } = layout;
+  const [server, member] = servingCertificates(spec, layout);
   return [
     run(PATIENCE, [etcdctl, ...etcdOwnStatusQuery(pki)]),
     run(PATIENCE, [etcdctl, ...etcdMembersQuery(pki)]),
     // well beyond what its two requests wait for an API server that hangs
-    run(2 * PATIENCE, kubectl('--server', `https://${nodeAddress}:${apiPort(spec)}`, ...clusterQuery)),
+    run(2 * PATIENCE, quickKubectl(layout, '--server', `https://${nodeAddress}:${apiPort(spec)}`, ...clusterQuery)),
     read(server, LARGEST),
     read(member, LARGEST),
   ] as const;

@@ -2,10 +2,10 @@ import { load } from 'js-yaml';
 import { z } from 'zod';
 import { differ, generationOf, nextGeneration, type Replica } from '../../../shared/cluster/generation.ts';
 import { type ClusterRecord, clusterRecord, type Generation, generation } from '../../../shared/cluster/record.ts';
-import { layout } from '../../../shared/model/layout.ts';
 import { type Problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { clusterSpec, type ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { jsonIn } from '../../../shared/model/text/json.ts';
+import { barqueFiles } from '../../../shared/model/layout.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { put, read } from '../node/verbs.ts';
 import { saveRecord, recordText } from '../workspace/record.ts';
@@ -32,7 +32,7 @@ export async function readReplicas(
   { nodes }: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
 ): Promise<ReadReplica[]> {
-  const asks = [read(layout.mark, 100), read(layout.record, LARGEST), read(layout.applied, LARGEST)] as const;
+  const asks = [read(barqueFiles.mark, 100), read(barqueFiles.record, LARGEST), read(barqueFiles.applied, LARGEST)] as const;
   // the masters mostly have the same text, and a large spec takes time to parse
   const specs = new Map<string, ClusterSpec | undefined>();
   const specOf = (text: string): ClusterSpec | undefined => {
@@ -115,7 +115,7 @@ export class RecordStore {
           const [replica] = await readReplicas(this.workspace.cluster.uid, [host], this.fleet, signal);
           // `secret` is synced to the disk, and leaves no copy
           if (replica && isBehind(replica))
-            await this.fleet.nodes.get(host)?.ask([put(layout.record, 0o600, content, 'secret')], signal);
+            await this.fleet.nodes.get(host)?.ask([put(barqueFiles.record, 0o600, content, 'secret')], signal);
           return replica && [];
         } catch (error) {
           if (error instanceof ProblemError) return error.problems;

@@ -138,7 +138,8 @@ async function quotasOn({ nodes }: Fleet, { observed }: Observation, signal: Abo
   const asked = observed.hosts
     .filter(({ etcd }) => etcd !== undefined && etcd.quota === undefined)
     .map(async ({ host }) => {
-      const [answer] = (await nodes.get(host)?.ask([run(5, etcdQuotaQuery)], signal)) ?? [];
+      const node = nodes.get(host);
+      const [answer] = (await node?.ask([run(5, etcdQuotaQuery(node.layout))], signal)) ?? [];
       return [host, etcdQuotaIn(answer?.output ?? '')] as const;
     });
   return new Map(await Promise.all(asked));

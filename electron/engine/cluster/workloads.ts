@@ -4,7 +4,7 @@ import { changesHardening } from '../../../shared/operations/planner/hardening.t
 import type { Site } from '../../../shared/cluster/site.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { run } from '../node/verbs.ts';
-import { kubectl } from './health/kubernetes.ts';
+import { quickKubectl } from './health/kubernetes.ts';
 
 /** Asks an existing cluster about what runs in it, as far as the planned changes depend on that. Changes nothing. */
 export async function askWorkloads(
@@ -15,7 +15,7 @@ export async function askWorkloads(
   const { spec, scope, first } = site;
   if (scope.kind !== 'follow') return {};
   const ask = async (seconds: number, query: readonly string[]) =>
-    (await nodes.get(first.name)?.ask([run(seconds, kubectl(...query))], signal))?.[0];
+    (await nodes.get(first.name)?.ask([run(seconds, quickKubectl(first.layout, ...query))], signal))?.[0];
   // the only master may be silent because of an earlier attempt, which has asked already
   const getsStrict = changesHardening(site) && spec.hardening === 'strict' && !scope.ailing.has(first.name);
   return {

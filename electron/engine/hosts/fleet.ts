@@ -98,11 +98,11 @@ export function reaching(spec: Pick<ClusterSpec, 'access' | 'storage'>, options:
   return {
     /** @throws {ProblemError} `ssh.*` and `root.*` */
     open: async (nodeSpec: NodeSpec, signal: AbortSignal): Promise<Node> => {
-      const { name, address, port, access } = resolveNode(spec, nodeSpec);
+      const { name, address, port, access, layout } = resolveNode(spec, nodeSpec);
       const localTransport = name === options.local ? openLocal(name, access.become, deps) : options.inProcess?.(name);
       const transport =
         localTransport ?? (await reopening((abort) => connect({ name, address, port, access }, deps, abort), signal));
-      const node = openNode(transport, undefined, new Pace(options.timeoutFactor));
+      const node = openNode(transport, undefined, new Pace(options.timeoutFactor), layout);
       const previous = opened.get(name);
       opened.set(name, { node, transport });
       previous?.node.close();

@@ -1,4 +1,4 @@
-import { layout, nodePath } from '../../../shared/model/layout.ts';
+import { nodePath, barqueFiles } from '../../../shared/model/layout.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { onAbort, orAborted } from '../ssh/abort.ts';
 import type { RootStream, Transport } from '../ssh/transport.ts';
@@ -190,4 +190,4 @@ export class Channel {
 }
 
 /** The directories on real hosts. */
-export const productionDirectories: HelperDirectories = { state: layout.state, run: layout.run };
+export const productionDirectories: HelperDirectories = { state: barqueFiles.state, run: barqueFiles.run };

@@ -4,11 +4,14 @@ import { VerbFailed, type Answer, type Ask, type Results } from './ask.ts';
 import { productionDirectories, type HelperDirectories } from './channel.ts';
 import { ChannelPool } from './channel-pool.ts';
 import { Pace } from './pace.ts';
+import type { HostLayout } from '../../../shared/model/host-layout.ts';
+import { barqueLayout } from '../../../shared/model/layout.ts';
 
 /** A host with a running node helper. */
 export interface Node {
   /** The host's name in the spec. */
   readonly host: string;
+  readonly layout: HostLayout;
   /**
    * Sends requests (created in verbs.ts) to the host in one round trip and returns their results. They run in order. If one
    * fails, the later ones still run (except after a failed payload), and the first failure is thrown. After a cancellation
@@ -25,11 +28,17 @@ export interface Node {
 }
 
 /** Creates a node; the helper is started with the first request. */
-export function openNode(transport: Transport, directories: HelperDirectories = productionDirectories, pace = new Pace()): Node {
+export function openNode(
+  transport: Transport,
+  directories: HelperDirectories = productionDirectories,
+  pace = new Pace(),
+  layout: HostLayout = barqueLayout,
+): Node {
   const pool = new ChannelPool(transport, directories);
   const { host } = transport;
   return {
     host,
+    layout,
     pace,
     ask: async <const A extends readonly Ask<unknown>[]>(requests: A, signal: AbortSignal) => {
       if (requests.length === 0) return parseAnswers(host, requests, []);

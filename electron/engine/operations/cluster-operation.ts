@@ -113,11 +113,15 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const asked = { plan: planOf(site, intent.steps), diffs: await diffed(intent.steps) };
   const changes = changesOf(asked);
   const firstAttempt = await firstAttemptAt(workspace, request);
-  const ofHealth = healthWarnings(health, asked, {
-    ...(operation.restarts && { restarts: operation.restarts }),
-    isResumed: firstAttempt !== undefined,
-    protectsEdits: operation.restarts === 'kubelets' && !('discardEdits' in request && request.discardEdits === true),
-  });
+  const ofHealth = healthWarnings(
+    health,
+    { ...asked, site },
+    {
+      ...(operation.restarts && { restarts: operation.restarts }),
+      isResumed: firstAttempt !== undefined,
+      protectsEdits: operation.restarts === 'kubelets' && !('discardEdits' in request && request.discardEdits === true),
+    },
+  );
   const atBegin = intent.begun?.(record) ?? record;
   const recording: Recording = {
     ...{ found: record, atBegin },

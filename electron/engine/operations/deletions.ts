@@ -1,4 +1,3 @@
-import { layout } from '../../../shared/model/layout.ts';
 import { type Problem, problem } from '../../../shared/problems/problem.ts';
 import { clean, forget } from '../../../shared/plan/steps/leaving.ts';
 import { concurrently } from '../util/concurrently.ts';
@@ -6,6 +5,7 @@ import type { Fleet } from '../hosts/fleet.ts';
 import { left } from '../node/cleaning-verbs.ts';
 import { cutLine } from '../ssh/evidence.ts';
 import type { Deployment } from './deployment.ts';
+import { barqueFiles } from '../../../shared/model/layout.ts';
 
 /** How many names are shown for one directory; a node has one for each pod. */
 const mostNames = 40;
@@ -25,7 +25,7 @@ export async function deletions(
     const asks = open.flatMap((one) => (one.kind === 'cleared' && one.what === 'tree' ? [left('tree', one.of)] : []));
     const listed = asks.length === 0 ? [] : ((await nodes.get(host)?.ask(asks, signal)) ?? []);
     const paths = listed.filter(({ length }) => length > 0).map(inBraces);
-    const kept = open.flatMap((one) => (one.kind === 'moved' && one.from === layout.backups ? [one.to] : []));
+    const kept = open.flatMap((one) => (one.kind === 'moved' && one.from === barqueFiles.backups ? [one.to] : []));
     return [
       ...(paths.length > 0 ? [problem('clean.deletes', { paths: paths.sort() }, { host })] : []),
       ...kept.map((path) => problem('clean.keeps-backups', { path }, { host })),

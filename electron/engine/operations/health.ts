@@ -22,14 +22,15 @@ export const asWarnings = (problems: readonly Problem[]): Finding[] =>
 /** The warnings of the health check for a plan. @throws {ProblemError} the findings that the plan would turn into an outage or a loss */
 export function healthWarnings(
   health: Checked['health'],
-  { plan, diffs }: Pick<Deployment, 'plan' | 'diffs'>,
-  intended: Omit<Intended, 'changesOn'>,
+  { plan, diffs, site }: Pick<Deployment, 'plan' | 'diffs' | 'site'>,
+  intended: Omit<Intended, 'changesOn' | 'layoutOn'>,
 ): Finding[] {
   const changesOn = (host: string) =>
     plan.steps
       .flatMap((step) => (step.host === host && diffs.get(step.id)) || [])
       .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
-  const { refused, warnings } = healthPreflight(health?.diagnoses ?? [], { ...intended, changesOn });
+  const layoutOn = (host: string) => site.nodes.find(({ name }) => name === host)?.layout;
+  const { refused, warnings } = healthPreflight(health?.diagnoses ?? [], { ...intended, changesOn, layoutOn });
   throwAll(refused);
   return asWarnings(warnings);
 }

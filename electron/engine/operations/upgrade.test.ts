@@ -1,7 +1,7 @@
 import { join } from 'node:path';
 import { afterEach, expect, it } from 'vitest';
 import { controlPlaneQuery, controlPlaneVersionsIn } from '../../../shared/cluster/control-plane-versions.ts';
-import { layout } from '../../../shared/model/layout.ts';
+import { layout, barqueLayout } from '../../../shared/model/layout.ts';
 import type { AnyRequest } from '../../../shared/operations/requests.ts';
 import type { RunEvent } from '../../../shared/operations/run/event.ts';
 import { withVersion } from '../../../shared/operations/upgrade/control-plane.ts';
@@ -37,7 +37,7 @@ const upgrade = async (version: string, options: OperateOptions = {}) =>
 async function versions() {
   const fleet = await practice.reach(spec);
   const status = await statusOf(practice.workspace, spec, fleet, signal).finally(() => fleet.close());
-  const manifests = await Promise.all(masters.map((host) => practice.run(host, ...controlPlaneQuery)));
+  const manifests = await Promise.all(masters.map((host) => practice.run(host, ...controlPlaneQuery(barqueLayout))));
   return {
     state: status.state.kind,
     controlPlane: [...new Set(manifests.flatMap(({ output }) => controlPlaneVersionsIn(output)))].sort(),
@@ -151,7 +151,8 @@ it('an API server that was stopped for its etcd member is started again after a 
     if (event.type === 'resource-changed' && event.what.endsWith('stopped.yaml')) stop.abort();
   };
   expect(await upgrade('1.35.12', { observer, signal: stop.signal })).toMatchObject({ outcome: 'cancelled', problems: [] });
-  for (const host of masters) expect((await practice.run(host, ...controlPlaneQuery)).output).toContain('kube-apiserver');
+  for (const host of masters)
+    expect((await practice.run(host, ...controlPlaneQuery(barqueLayout))).output).toContain('kube-apiserver');
 });
 
 it('a master whose API server cannot start is rolled back, the run stops there, and the cluster can be applied as before', async () => {

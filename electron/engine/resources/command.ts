@@ -55,7 +55,7 @@ export async function reconcileCommand(
   context: ResourceContext,
   now?: ReconcileState,
 ): Promise<DiffInput> {
-  const known = now?.known ?? (await observe([command.wants(resource)], new Map(), context));
+  const known = now?.known ?? (await observe([command.wants(resource, context.node.layout)], new Map(), context));
   const before = known.seen.commands.get(resource.unit);
   if (before === undefined) throw new Error(`the command ${resource.unit} was not observed`);
   if (before.state === 'running' || !(showsDone(resource, known) || (await isDoneSoon(resource, before, context)))) {
@@ -233,7 +233,7 @@ async function diagnosticsOf(
 async function untilShown(resource: CommandResource, context: ResourceContext): Promise<DiffInput> {
   const deadline = new Deadline(SHOWN_WITHIN, context.node);
   for (;;) {
-    const known = await observe([command.wants(resource)], new Map(), context);
+    const known = await observe([command.wants(resource, context.node.layout)], new Map(), context);
     if (showsDone(resource, known) || deadline.passed) return known;
     await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
   }

@@ -1,9 +1,10 @@
-import { layout } from '../../../shared/model/layout.ts';
 import type { ResourceContext } from './context.ts';
 import type { Progress } from './progress.ts';
+import { barqueFiles } from '../../../shared/model/layout.ts';
 
 /** The path of a blob in a store of the host. */
-export const storePath = (digest: string, store = `${layout.state}/blobs`): string => `${store}/${digest.replace('sha256:', '')}`;
+export const storePath = (digest: string, store = `${barqueFiles.state}/blobs`): string =>
+  `${store}/${digest.replace('sha256:', '')}`;
 
 /**
  * Whether the host's store has all of these blobs, after waiting for those that are being delivered. False if they must be sent

@@ -6,6 +6,7 @@ import { diffResource } from './diff.ts';
 import { queryKey, type ObservedState } from './seen.ts';
 import { stampOf } from './service-state.ts';
 import { swapOff } from './swap-off.ts';
+import { barqueLayout } from '../../../shared/model/layout.ts';
 
 const nothing: ObservedState = {
   paths: new Map(),
@@ -19,7 +20,7 @@ const nothing: ObservedState = {
   left: new Map(),
 };
 const differences = (resource: Resource, seen: Partial<ObservedState>) =>
-  diffResource(resource, { seen: { ...nothing, ...seen }, contents: new Map() }).detail.map(
+  diffResource(resource, { layout: barqueLayout, seen: { ...nothing, ...seen }, contents: new Map() }).detail.map(
     (d) => `${d.aspect}: ${d.found} -> ${d.wanted}`,
   );
 const owned = { uid: 0, gid: 0, changed: 1000 };
@@ -53,7 +54,7 @@ describe('a file that must not replace an existing one', () => {
   it('is needed if there is none, and another one is left alone', () => {
     const contents = new Map([[resource, Buffer.from('ours')]]);
     const looked = (paths: ObservedState['paths']) =>
-      diffResource(resource, { seen: { ...nothing, paths }, contents }).detail.map((d) => d.found);
+      diffResource(resource, { layout: barqueLayout, seen: { ...nothing, paths }, contents }).detail.map((d) => d.found);
     expect(looked(new Map())).toEqual(['missing']);
     expect(looked(new Map([file(resource.path)]))).toEqual([]);
   });
@@ -126,7 +127,9 @@ describe('swap', () => {
       unit('../../etc/x.swap', 'loaded', '/run/x.swap'),
     ].join('\n');
     const answers = new Map(
-      swapOff.wants({ kind: 'swap-off' }).runs?.map(({ argv }) => [queryKey(argv), { status: 0, output, errors: '' }]),
+      swapOff
+        .wants({ kind: 'swap-off' }, barqueLayout)
+        .runs?.map(({ argv }) => [queryKey(argv), { status: 0, output, errors: '' }]),
     );
     expect(differences({ kind: 'swap-off' }, { ...seen(heading, ''), runs: answers })).toEqual([
       'swap units: dev-zram0.swap -> none',
@@ -151,7 +154,7 @@ describe('a service', () => {
   });
 
   it('must run with the files that it was started with', () => {
-    const stamp = stampOf(resource, { seen: { ...nothing, ...seen({}) }, contents: new Map() });
+    const stamp = stampOf(resource, { layout: barqueLayout, seen: { ...nothing, ...seen({}) }, contents: new Map() });
     expect(differences(resource, seen({ stamp }))).toEqual([]);
     expect(differences(resource, seen({ stamp: 'sha256:other' }))).toEqual([`runs with: sha256:other -> ${stamp}`]);
   });

@@ -3,9 +3,11 @@ import type { ResourceDiff } from './context.ts';
 import { kindOf } from './kind-of.ts';
 import type { DiffInput } from './kind.ts';
 import type { Probes } from './seen.ts';
+import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
-/** What must be observed to compare a resource. */
-export const probesOf = (resource: Resource): Probes => kindOf(resource).wants(resource);
+/** What must be observed to compare resources. */
+export const probesOf = (resources: readonly Resource[], layout: HostLayout): Probes[] =>
+  resources.map((resource) => kindOf(resource).wants(resource, layout));
 
 /** Compares a resource with what was observed. Pure. */
 export function diffResource(resource: Resource, known: DiffInput): ResourceDiff {

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { controlPlanePods } from '../../../shared/cluster/control-plane-versions.ts';
 import { markers } from '../../../shared/health/inspection.ts';
-import { manifestPath } from '../../../shared/health/tracked.ts';
 import type { Content } from '../../../shared/model/content.ts';
 import { holdsKeys } from '../../../shared/model/key-files.ts';
 import { layout } from '../../../shared/model/layout.ts';
+import { manifestPath } from '../../../shared/model/host-layout.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import type { Ownership } from '../node/verbs.ts';
 import type { ResourceContext } from './context.ts';
@@ -32,7 +32,7 @@ const ownRoots = [layout.state, layout.config, layout.run, layout.bin].map((root
 /** An upgrade or a repair rewrites these files of kubeadm. What they held before was never the host's own. */
 const ownFiles: readonly string[] = [
   ...[layout.programStore, layout.kubeletFlags, layout.kubeletInstanceConfig, layout.kubeletConfig, markers.repair],
-  ...['etcd', ...controlPlanePods].map(manifestPath),
+  ...['etcd', ...controlPlanePods].map((pod) => manifestPath(layout, pod)),
 ];
 
 /** Whether the original file at a path is kept: not in Barque's own directories, and never if it may contain a private key. */

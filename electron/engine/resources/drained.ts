@@ -9,7 +9,6 @@ import {
   workloadPodsIn,
   workloadPodsQuery,
 } from '../../../shared/cluster/health/workloads.ts';
-import { layout } from '../../../shared/model/layout.ts';
 import type { DrainedResource } from '../../../shared/plan/resources/drained.ts';
 import { type Problem, problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { dnsMoveCommands, drainCommand, outOfServiceCommand } from '../../../shared/plan/resources/drained.ts';
@@ -19,6 +18,7 @@ import { type DiffInput, differs, type ReconcileState, type SlowKind } from './k
 import { look } from './observe-batch.ts';
 import { OutputLines } from './output-lines.ts';
 import { type Probes, queryKey } from './seen.ts';
+import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
 
 /** How long one request to evict the pods may take, in seconds. Afterwards it is reported which pods are still there. */
 const ROUND = 20;
@@ -26,27 +26,22 @@ const ROUND = 20;
 const PAUSE = 2;
 const PATIENCE = 15;
 
-const kubectl = (...args: readonly string[]): string[] => [
-  ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, '--request-timeout=10s'],
-  ...args,
-];
-
 /** Prints `true` if the node is cordoned, and nothing if there is no such node. */
-const cordoned = (node: string): readonly string[] =>
-  kubectl('get', 'node', node, '--ignore-not-found', '-o', 'jsonpath={.kind} {.spec.unschedulable}');
+const cordoned = (layout: HostLayout, node: string): readonly string[] =>
+  kubectl(layout, 'get', 'node', node, '--ignore-not-found', '-o', 'jsonpath={.kind} {.spec.unschedulable}');
 
 /** The cordon first: then the list has every pod that was scheduled before it. */
-const wants = ({ node }: DrainedResource): Probes => ({
-  runs: [cordoned(node), podsQuery(node), budgetsQuery].map((argv) => ({ seconds: PATIENCE, argv })),
+const wants = ({ node }: DrainedResource, layout: HostLayout): Probes => ({
+  runs: [cordoned(layout, node), podsQuery(layout, node), budgetsQuery(layout)].map((argv) => ({ seconds: PATIENCE, argv })),
 });
 
-function isCordoned({ node }: DrainedResource, { seen }: DiffInput): boolean {
-  const ran = seen.runs.get(queryKey(cordoned(node)));
+function isCordoned({ node }: DrainedResource, { layout, seen }: DiffInput): boolean {
+  const ran = seen.runs.get(queryKey(cordoned(layout, node)));
   return ran?.status === 0 && /^(|\S+ true)$/.test(ran.output.trim());
 }
 
-function evictionIn({ node }: DrainedResource, { seen }: DiffInput, only?: ReadonlySet<string>): Eviction | undefined {
-  const [pods, budgets] = [podsQuery(node), budgetsQuery].map((argv) => seen.runs.get(queryKey(argv)));
+function evictionIn({ node }: DrainedResource, { layout, seen }: DiffInput, only?: ReadonlySet<string>): Eviction | undefined {
+  const [pods, budgets] = [podsQuery(layout, node), budgetsQuery(layout)].map((argv) => seen.runs.get(queryKey(argv)));
   return evictionOf(pods?.output ?? '', budgets?.output ?? '', only);
 }
 
@@ -69,6 +64,7 @@ export const drained: SlowKind<DrainedResource> = {
  */
 async function reconcile(resource: DrainedResource, context: ResourceContext, state: ReconcileState): Promise<DiffInput> {
   const { node, signal, emit } = context;
+  const { layout } = node;
   const seconds = resource.timeoutSeconds * node.pace.factor;
   const lines = new OutputLines((line) => emit({ type: 'step-output', line }));
   const tell = async (limit: number, argv: readonly string[]): Promise<CommandResult> => {
@@ -80,16 +76,16 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
     lines.end();
     return new ProblemError({ ...one, host: node.host, evidence: lines.evidence });
   };
-  const lookAgain = () => look([wants(resource)], state.known.contents, context);
+  const lookAgain = () => look([wants(resource, layout)], state.known.contents, context);
 
-  if (resource.isOff) await tell(PATIENCE, outOfServiceCommand(resource));
+  if (resource.isOff) await tell(PATIENCE, outOfServiceCommand(layout, resource));
   let { known } = state;
   /** The uids of the pods to wait for. */
   let evicting: ReadonlySet<string> | undefined;
   for (let spent = 0; ;) {
     const began = performance.now();
     if (evicting === undefined && !isCordoned(resource, known)) {
-      await tell(PATIENCE, kubectl('cordon', resource.node));
+      await tell(PATIENCE, kubectl(layout, 'cordon', resource.node));
       known = await lookAgain();
     }
     const all = evictionIn(resource, known);
@@ -108,7 +104,7 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
     const successors = all?.leaving.filter(({ uid }) => evicting?.has(uid) === false) ?? [];
     const ran =
       evicting && staying.length > 0
-        ? await tell(ROUND + PATIENCE, drainCommand(resource, ROUND, selectorWithout(successors, staying)))
+        ? await tell(ROUND + PATIENCE, drainCommand(layout, resource, ROUND, selectorWithout(successors, staying)))
         : undefined;
     const isFullRound = ran?.errors.includes('global timeout reached') === true;
     if (ran?.status !== 0 && !isFullRound) await sleep(node.pace.pauseMs(PAUSE * 1000), undefined, { signal });
@@ -118,7 +114,10 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
   lines.end();
   // the pods that have come since are not this drain's
   const none: CommandResult = { status: 0, output: '{"items":[]}', errors: '' };
-  return { ...known, seen: { ...known.seen, runs: new Map(known.seen.runs).set(queryKey(podsQuery(resource.node)), none) } };
+  return {
+    ...known,
+    seen: { ...known.seen, runs: new Map(known.seen.runs).set(queryKey(podsQuery(layout, resource.node)), none) },
+  };
 }
 
 function heldUp(left: Eviction | undefined, seconds: number): Problem {
@@ -136,18 +135,19 @@ async function noteWorkloads(
   lines: OutputLines,
 ): Promise<boolean> {
   if (!notesWorkloads || leaving.length === 0) return true;
+  const { layout } = node;
   const succeeded = ({ status, errors }: CommandResult): boolean => {
     if (status !== 0) lines.push(Buffer.from(errors));
     return status === 0;
   };
   const [noted, pods] = await node.ask(
-    [run(PATIENCE, kubectl(...evictedQuery(name))), run(60, kubectl(...workloadPodsQuery))],
+    [run(PATIENCE, kubectl(layout, ...evictedQuery(name))), run(60, kubectl(layout, ...workloadPodsQuery))],
     signal,
   );
   if (!succeeded(noted) || !succeeded(pods)) return false;
   const now = Date.now();
   const value = evictedValue(evictedIn(noted.output, now), readyReplicas(workloadPodsIn(pods.output), name), now);
-  const annotate = kubectl('annotate', 'node', name, '--overwrite', `${evictedAnnotation}=${value}`);
+  const annotate = kubectl(layout, 'annotate', 'node', name, '--overwrite', `${evictedAnnotation}=${value}`);
   return (await node.ask([run(PATIENCE, annotate)], signal)).every(succeeded);
 }
 
@@ -156,7 +156,7 @@ async function keepDnsUp({ dns: [first, second] }: Eviction, { node, signal }: R
   if (first === undefined || second === undefined) return;
   const seconds = 3 * ROUND;
   await node.ask(
-    dnsMoveCommands(first, seconds).map((argv) => run(seconds + PATIENCE, argv)),
+    dnsMoveCommands(node.layout, first, seconds).map((argv) => run(seconds + PATIENCE, argv)),
     signal,
   );
 }

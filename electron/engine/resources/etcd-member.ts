@@ -1,5 +1,4 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { layout } from '../../../shared/model/layout.ts';
 import type { EtcdMemberResource } from '../../../shared/plan/resources/etcd-member.ts';
 import type { EtcdClientPki } from '../../../shared/plan/resources/health-check.ts';
 import { unmet } from '../../../shared/problems/unmet.ts';
@@ -17,17 +16,20 @@ import type { ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
 import { look } from './observe-batch.ts';
 import { type ResourceQuery, queryKey, type Probes } from './seen.ts';
+import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
-const program = `${layout.bin}/etcdctl`;
-const listQuery = ({ pki }: EtcdMemberResource): ResourceQuery => ({ seconds: 10, argv: [program, ...etcdMembersQuery(pki)] });
+const listQuery = ({ pki }: EtcdMemberResource, layout: HostLayout): ResourceQuery => ({
+  seconds: 10,
+  argv: [layout.etcdctl, ...etcdMembersQuery(pki)],
+});
 
-const wants = (resource: EtcdMemberResource): Probes => ({ runs: [listQuery(resource)] });
+const wants = (resource: EtcdMemberResource, layout: HostLayout): Probes => ({ runs: [listQuery(resource, layout)] });
 
 /** A member in etcd's list. */
 export const etcdMember: SlowKind<EtcdMemberResource> = {
   wants,
-  differences: (resource, { seen }) => {
-    const members = etcdMembersOf(seen.runs.get(queryKey(listQuery(resource).argv))?.output ?? '');
+  differences: (resource, { layout, seen }) => {
+    const members = etcdMembersOf(seen.runs.get(queryKey(listQuery(resource, layout).argv))?.output ?? '');
     const { stage, isWanted } = members ? stageIn(members, resource) : { stage: 'not known', isWanted: false };
     return isWanted ? [] : [{ aspect: 'member', found: stage, wanted: resource.wanted }];
   },
@@ -38,11 +40,11 @@ const pauseMs = 500;
 
 /** The present members of etcd, from the member on this host; undefined if it has no quorum. */
 export async function membershipNow(node: Node, pki: EtcdClientPki, signal: AbortSignal): Promise<Membership | undefined> {
-  const [list, states] = await node.ask([run(10, [program, ...etcdMembersQuery(pki)]), askStates(pki)], signal);
+  const [list, states] = await node.ask([run(10, [node.layout.etcdctl, ...etcdMembersQuery(pki)]), askStates(node, pki)], signal);
   return membershipOf(list, states);
 }
 
-const askStates = (pki: EtcdClientPki) => run(20, [program, ...etcdStatusQuery(pki)]);
+const askStates = (node: Node, pki: EtcdClientPki) => run(20, [node.layout.etcdctl, ...etcdStatusQuery(pki)]);
 
 function membershipOf(list: CommandResult | undefined, states: CommandResult): Membership | undefined {
   const answer = list?.output ?? '';
@@ -57,17 +59,18 @@ function membershipOf(list: CommandResult | undefined, states: CommandResult): M
  */
 async function reconcile(resource: EtcdMemberResource, context: ResourceContext, { known }: ReconcileState): Promise<DiffInput> {
   const { node, signal, emit } = context;
+  const { layout } = node;
   const { member, wanted, pki, timeoutSeconds } = resource;
   const deadline = new Deadline(timeoutSeconds, node);
   let told = '';
   for (;;) {
-    const [states] = await node.ask([askStates(pki)], signal);
+    const [states] = await node.ask([askStates(node, pki)], signal);
     // the answer that was seen here counts; a moment later there may be an election and no answer
-    const now = await look([wants(resource)], known.contents, context);
-    const membership = membershipOf(now.seen.runs.get(queryKey(listQuery(resource).argv)), states);
+    const now = await look([wants(resource, layout)], known.contents, context);
+    const membership = membershipOf(now.seen.runs.get(queryKey(listQuery(resource, layout).argv)), states);
     const next: NextChange = membership ? nextChange(resource, membership) : { kind: 'wait', unmet: [unmet('etcd-silent')] };
     if (next.kind === 'nothing') return now;
-    const attempts = next.kind === 'change' ? [run(20, [program, ...etcdctl(pki), ...next.words])] : [];
+    const attempts = next.kind === 'change' ? [run(20, [node.layout.etcdctl, ...etcdctl(pki), ...next.words])] : [];
     const [attempt] = await node.ask(attempts, signal);
     const evidence = evidenceOf(attempt?.errors ?? '', 3);
     const progress = membership && wanted === 'voter' ? learnt(resource, membership) : undefined;

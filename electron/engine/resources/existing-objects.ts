@@ -9,19 +9,10 @@ import {
   typeOf,
   undefinedKindIn,
 } from '../../../shared/cluster/ownership.ts';
-import { layout } from '../../../shared/model/layout.ts';
 import type { KubernetesObject } from '../../../shared/model/text/kubernetes-yaml.ts';
+import { kubectl } from '../../../shared/model/host-layout.ts';
 import type { Node } from '../node/node.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
-
-/** Runs kubectl on a master, for requests that may take a busy API server some seconds. */
-export const kubectl = (...args: readonly string[]): string[] => [
-  `${layout.bin}/kubectl`,
-  '--kubeconfig',
-  layout.adminConf,
-  '--request-timeout=10s',
-  ...args,
-];
 
 /** How many objects one kubectl asks for: it sends a request for each, five a second. */
 const AT_ONCE = 50;
@@ -38,7 +29,7 @@ export async function askExisting(
   signal: AbortSignal,
 ): Promise<Existing | Unanswered> {
   const ask = async (query: readonly string[]): Promise<{ ran: CommandResult; found: ExistingObject[] | undefined }> => {
-    const [ran] = await node.ask([run(40, kubectl(...query))], signal);
+    const [ran] = await node.ask([run(40, kubectl(node.layout, ...query))], signal);
     return { ran, found: ran.status === 0 ? existingIn(ran.output) : undefined };
   };
   const objects: ExistingObject[] = [];

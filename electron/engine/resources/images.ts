@@ -1,4 +1,3 @@
-import { layout } from '../../../shared/model/layout.ts';
 import type { ImagesResource } from '../../../shared/plan/resources/images.ts';
 import { ProblemError } from '../../../shared/problems/problem.ts';
 import { content, images as listImages, importImages, pin, unpin, type ImageState } from '../node/image-verbs.ts';
@@ -7,8 +6,6 @@ import { isDelivered } from './delivery.ts';
 import type { ReconcileState, SlowKind } from './kind.ts';
 import { blobsOf, ociArchive, storedArchive } from './oci-archive.ts';
 import { repositoryOf } from '../../../shared/bundle/find.ts';
-
-const socket = layout.containerdSocket;
 
 type Image = ImagesResource['images'][number];
 type Standing = 'pinned' | 'unpinned' | 'other' | 'missing';
@@ -28,9 +25,9 @@ const superseded = ({ images, supersedes = [] }: ImagesResource, present: readon
     .map(({ name }) => name);
 
 export const images: SlowKind<ImagesResource> = {
-  wants: () => ({ images: [socket] }),
-  differences: (resource, { seen }) => {
-    const present = seen.images.get(socket) ?? [];
+  wants: (_, layout) => ({ images: [layout.containerdSocket] }),
+  differences: (resource, { layout, seen }) => {
+    const present = seen.images.get(layout.containerdSocket) ?? [];
     return [
       ...resource.images.flatMap((image): Difference[] => {
         const found = standing(image, present);
@@ -53,6 +50,7 @@ export const images: SlowKind<ImagesResource> = {
  */
 async function reconcile(resource: ImagesResource, context: ResourceContext, { progress }: ReconcileState): Promise<undefined> {
   const { node, blobs, signal } = context;
+  const socket = node.layout.containerdSocket;
   const [present, held] = await node.ask([listImages(socket), content(socket)], signal);
   const missing = resource.images.filter((image) => ['missing', 'other'].includes(standing(image, present)));
   const unpinned = resource.images.filter((image) => standing(image, present) === 'unpinned').map((image) => image.name);

@@ -3,16 +3,18 @@ import type { Ask } from '../node/ask.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { Progress } from './progress.ts';
 import type { ObservedState, Probes } from './seen.ts';
+import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
 /** The input of a comparison: what was observed on the host, and the documents with their deferred values. */
 export interface DiffInput {
+  readonly layout: HostLayout;
   readonly seen: ObservedState;
   readonly contents: ReadonlyMap<Resource, Buffer>;
 }
 
 /** How a kind of resource is observed and compared. */
 interface Diffable<R> {
-  readonly wants: (resource: R) => Probes;
+  readonly wants: (resource: R, layout: HostLayout) => Probes;
   /** The differences between the resource and the host; empty if it is satisfied. */
   readonly differences: (resource: R, known: DiffInput) => Difference[];
   /** The files that a program was started with. If one changes, the program must restart. */

@@ -1,20 +1,16 @@
 import { z } from 'zod';
-import { layout } from '../../../shared/model/layout.ts';
 import { labelArguments, type LabelsResource, taintArguments, taintName } from '../../../shared/plan/resources/labels.ts';
 import { jsonIn } from '../../../shared/model/text/json.ts';
+import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
 import { run } from '../node/verbs.ts';
 import type { Difference } from './context.ts';
 import { differs, type DiffInput, type QuickKind } from './kind.ts';
 import { queryKey, type ResourceQuery } from './seen.ts';
 
-const kubectl = (...args: readonly string[]): string[] => [
-  `${layout.bin}/kubectl`,
-  '--kubeconfig',
-  layout.adminConf,
-  '--request-timeout=10s',
-  ...args,
-];
-const question = ({ node }: LabelsResource): ResourceQuery => ({ seconds: 20, argv: kubectl('get', 'node', node, '-o', 'json') });
+const question = ({ node }: LabelsResource, layout: HostLayout): ResourceQuery => ({
+  seconds: 20,
+  argv: kubectl(layout, 'get', 'node', node, '-o', 'json'),
+});
 
 const kubeNode = z.object({
   metadata: z.object({ labels: z.record(z.string(), z.string()).default({}) }),
@@ -24,8 +20,8 @@ const kubeNode = z.object({
 });
 
 /** The labels and taints that a node has now; undefined if the API did not answer. */
-function found(resource: LabelsResource, { seen }: DiffInput) {
-  const ran = seen.runs.get(queryKey(question(resource).argv));
+function found(resource: LabelsResource, { layout, seen }: DiffInput) {
+  const ran = seen.runs.get(queryKey(question(resource, layout).argv));
   const node = ran?.status === 0 ? kubeNode.safeParse(jsonIn(ran.output)).data : undefined;
   if (node === undefined) return undefined;
   const taints = new Map(node.spec.taints.map((taint) => [taintName(taint), taint.value]));
@@ -47,13 +43,15 @@ function differencesOf(resource: LabelsResource, known: DiffInput): Difference[]
 }
 
 export const labels: QuickKind<LabelsResource> = {
-  wants: (resource) => ({ runs: [question(resource)] }),
+  wants: (resource, layout) => ({ runs: [question(resource, layout)] }),
   differences: differencesOf,
   changes: (resource, known) => {
     const there = found(resource, known)?.taints;
     // kubectl refuses to remove a taint that is not there
     const taints = resource.unwanted.taints.filter((taint) => there?.has(taintName(taint)) === true);
     const present = { ...resource, unwanted: { ...resource.unwanted, taints } };
-    return [labelArguments(present), taintArguments(present)].flatMap((args) => (args ? [run(20, kubectl(...args))] : []));
+    return [labelArguments(present), taintArguments(present)].flatMap((args) =>
+      args ? [run(20, kubectl(known.layout, ...args))] : [],
+    );
   },
 };

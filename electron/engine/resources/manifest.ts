@@ -4,12 +4,13 @@ import { digestAnnotation, fieldManager, type ManifestResource } from '../../../
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { objectsIn } from '../../../shared/model/text/kubernetes-yaml.ts';
 import { yaml } from '../../../shared/model/text/yaml.ts';
+import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
 import { Deadline } from '../node/deadline.ts';
 import { put, run } from '../node/verbs.ts';
 import { evidenceOf } from '../ssh/evidence.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { ownershipOf, sha256 } from './documents.ts';
-import { askExisting, kubectl } from './existing-objects.ts';
+import { askExisting } from './existing-objects.ts';
 import { differs, type DiffInput, type ReconcileState, type SlowKind } from './kind.ts';
 import { lineDiff } from './line-diff.ts';
 import { look } from './observe-batch.ts';
@@ -35,18 +36,18 @@ const template =
   `{{define "digest"}}{{with .metadata.annotations}}{{index . "${digestAnnotation}"}}{{end}}{{"\\n"}}{{end}}` +
   '{{if .items}}{{range .items}}{{template "digest" .}}{{end}}{{else}}{{template "digest" .}}{{end}}';
 
-const question = ({ path }: ManifestResource): ResourceQuery => ({
+const question = ({ path }: ManifestResource, layout: HostLayout): ResourceQuery => ({
   seconds: 20,
-  argv: kubectl('get', '-f', path, '-o', `go-template=${template}`),
+  argv: kubectl(layout, 'get', '-f', path, '-o', `go-template=${template}`),
 });
 
 export const manifest: SlowKind<ManifestResource> = {
-  wants: (resource) => ({ paths: [resource.path], runs: [question(resource)] }),
+  wants: (resource, layout) => ({ paths: [resource.path], runs: [question(resource, layout)] }),
   differences: (resource, known): Difference[] => {
     const { text, count } = annotated(resource.content);
     const state = stateOf(known, resource.path);
     const file = state.type === 'file' ? differs('content', state.digest, sha256(text)) : differs('type', state.type, 'file');
-    const ran = known.seen.runs.get(queryKey(question(resource).argv));
+    const ran = known.seen.runs.get(queryKey(question(resource, known.layout).argv));
     if (ran?.status !== 0) {
       const why = evidenceOf(ran?.errors ?? '', 1)[0] ?? 'no answer';
       return [...file, { aspect: 'objects', found: why.slice(0, 200), wanted: `${count} in the cluster` }];
@@ -79,6 +80,7 @@ async function reconcile(resource: ManifestResource, context: ResourceContext, {
   await node.ask([put(path, mode, Buffer.from(annotated(content).text), ownershipOf(path))], signal);
   // The server refuses unknown fields in any case. To validate, kubectl would have it build OpenAPI documents first, for seconds.
   const apply = kubectl(
+    context.node.layout,
     'apply',
     '--server-side',
     '--validate=false',
@@ -126,8 +128,8 @@ async function refuseConflicts({ path, content }: ManifestResource, { node, emit
 async function lookAgain(resource: ManifestResource, { contents }: DiffInput, context: ResourceContext): Promise<DiffInput> {
   const deadline = new Deadline(PATIENCE, context.node);
   for (;;) {
-    const known = await look([manifest.wants(resource)], contents, context);
-    if (known.seen.runs.get(queryKey(question(resource).argv))?.status === 0 || deadline.passed) return known;
+    const known = await look([manifest.wants(resource, context.node.layout)], contents, context);
+    if (known.seen.runs.get(queryKey(question(resource, known.layout).argv))?.status === 0 || deadline.passed) return known;
     await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
   }
 }

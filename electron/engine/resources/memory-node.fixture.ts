@@ -6,6 +6,8 @@ import { VerbFailed } from '../node/ask.ts';
 import type { Node } from '../node/node.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { Pace } from '../node/pace.ts';
+import type { HostLayout } from '../../../shared/model/host-layout.ts';
+import { barqueLayout } from '../../../shared/model/layout.ts';
 
 type Entry = { type: 'file'; mode: number; content: Buffer } | { type: 'directory'; mode: number } | { type: 'link'; to: string };
 /** What a supervised command on the memory host will do. */
@@ -27,6 +29,7 @@ const typeBits = { file: 0o100000, directory: 0o040000, link: 0o120000 };
 
 /** A host in memory that answers the verbs of the node helper, for tests of what is sent to a host. */
 export class MemoryNode implements Node {
+  layout: HostLayout = barqueLayout;
   readonly host = 'm1';
   pace = new Pace();
   readonly files = new Map<string, Entry>();

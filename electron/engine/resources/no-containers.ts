@@ -7,19 +7,22 @@ import { type StopPolicy, stopPolicyOf } from './container-ending.ts';
 import type { ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
 import { look } from './observe-batch.ts';
-import { ctr, idsQuery, runningOf, startsQuery } from './running-containers.ts';
+import { idsQuery, runningOf, startsQuery } from './running-containers.ts';
 import { type ResourceQuery, queryKey, type Probes } from './seen.ts';
+import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 
 /** How long a container may be there after it was ended by force, in ms: one that waits for a lost disk or share never ends. */
 const FORCE = 30_000;
 
-const probesOf = ({ but }: NoContainersResource): Probes => ({ runs: [...[{}, ...but].map(idsQuery), startsQuery] });
+const probesOf = ({ but }: NoContainersResource, layout: HostLayout): Probes => ({
+  runs: [...[{}, ...but].map((name) => idsQuery(layout, name)), startsQuery(layout)],
+});
 
 /** The ids of what runs and should not; undefined where containerd does not tell. */
-function runningIn({ but }: NoContainersResource, { seen }: DiffInput): string[] | undefined {
+function runningIn({ but }: NoContainersResource, { layout, seen }: DiffInput): string[] | undefined {
   const answerTo = ({ argv }: ResourceQuery) => seen.runs.get(queryKey(argv));
-  const starts = answerTo(startsQuery);
-  const lists = [{}, ...but].map((name) => answerTo(idsQuery(name)));
+  const starts = answerTo(startsQuery(layout));
+  const lists = [{}, ...but].map((name) => answerTo(idsQuery(layout, name)));
   // `find` ends with 1 where nothing has run since the host started
   if (starts === undefined || starts.status > 1 || lists.some((ids) => ids?.status !== 0)) return undefined;
   const [all = [], ...spared] = lists.map((ids) => runningOf(ids, starts).map(({ id }) => id));
@@ -49,14 +52,15 @@ async function reconcile(
   { known }: ReconcileState,
 ): Promise<DiffInput> {
   const { node, signal, emit } = context;
-  const kill = (id: string, how: string) => run(10, ctr('tasks', 'kill', '--signal', how, id));
+  const { layout } = node;
+  const kill = (id: string, how: string) => run(10, ctr(layout, 'tasks', 'kill', '--signal', how, id));
   const told = new Map<string, Told>();
   let waits = '';
-  for (let now = known; ; now = await look([probesOf(resource)], known.contents, context)) {
+  for (let now = known; ; now = await look([probesOf(resource, layout)], known.contents, context)) {
     const running = runningIn(resource, now) ?? [];
     const untold = running.filter((id) => !told.has(id));
     const infos = await node.ask(
-      untold.map((id) => run(10, ctr('containers', 'info', id))),
+      untold.map((id) => run(10, ctr(layout, 'containers', 'info', id))),
       signal,
     );
     const at = performance.now();

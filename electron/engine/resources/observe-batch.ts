@@ -15,5 +15,5 @@ export async function look(
 ): Promise<DiffInput> {
   const { asks, seen } = looking(wants);
   await node.ask([...first, ...asks], signal);
-  return { seen, contents };
+  return { layout: node.layout, seen, contents };
 }

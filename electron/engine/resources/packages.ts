@@ -1,4 +1,3 @@
-import { layout } from '../../../shared/model/layout.ts';
 import type { CommandResource } from '../../../shared/plan/resources/command.ts';
 import type { PackagesResource } from '../../../shared/plan/resources/packages.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
@@ -9,6 +8,7 @@ import { isDelivered, storePath } from './delivery.ts';
 import type { ReconcileState, SlowKind } from './kind.ts';
 import { askInLanes } from './lanes.ts';
 import { queryKey, type ResourceQuery } from './seen.ts';
+import { barqueFiles } from '../../../shared/model/layout.ts';
 
 /** The commands of a package manager: dpkg(1), dpkg-query(1), rpm(8). */
 interface Manager {
@@ -50,7 +50,7 @@ const managers: Readonly<Record<PackagesResource['format'], Manager>> = {
 
 const removal = /^dpkg: yes, will (?:remove|deconfigure) (\S+) in favour of (\S+)/gm;
 
-const before = `${layout.state}/before/packages`;
+const before = `${barqueFiles.state}/before/packages`;
 
 const question = ({ format, names }: Pick<PackagesResource, 'format' | 'names'>): ResourceQuery => ({
   seconds: 30,

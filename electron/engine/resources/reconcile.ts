@@ -21,7 +21,7 @@ import { Progress } from './progress.ts';
 export async function reconcile(resources: readonly Resource[], context: ResourceContext): Promise<'satisfied' | 'changed'> {
   const contents = await renderAll(resources, context);
   const progress = new Progress(context.emit);
-  const known = await look(resources.map(probesOf), contents, context);
+  const known = await look(probesOf(resources, context.node.layout), contents, context);
   const unsatisfied = new Set(diffResources(resources, known).flatMap((j) => (j.state === 'unsatisfied' ? [j.resource] : [])));
   let changed = false;
   let waited = false;
@@ -33,7 +33,7 @@ export async function reconcile(resources: readonly Resource[], context: Resourc
       changed = true;
       continue;
     }
-    const lookAgain = () => look([probesOf(first)], contents, context);
+    const lookAgain = () => look(probesOf([first], context.node.layout), contents, context);
     // earlier resources may have changed what this one depends on, or this one itself; a test may have waited for minutes
     const now = changed || waited ? await lookAgain() : known;
     waited ||= 'prove' in kind;
@@ -117,5 +117,5 @@ async function reconcileQuick(
     asks.push(...kind.changes(resource, known).map((ask) => naming(ask, resource, host)));
   }
   await askInLanes(context.node, await Promise.all([...sendings.values()].map((ask) => ask())), context.signal);
-  return look(resources.map(probesOf), known.contents, context, asks);
+  return look(probesOf(resources, context.node.layout), known.contents, context, asks);
 }

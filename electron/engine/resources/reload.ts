@@ -8,7 +8,8 @@ import { read, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';
 import { nameOf } from '../../../shared/plan/resources/name.ts';
-import { ctr, idsQuery, runningOf, startsQuery } from './running-containers.ts';
+import { idsQuery, runningOf, startsQuery } from './running-containers.ts';
+import { ctr } from '../../../shared/model/host-layout.ts';
 
 const revision = /^[0-9a-f]{1,64}$/;
 /** The maximum size of the file with the revision, in bytes. A longer file does not contain one. */
@@ -29,7 +30,10 @@ export const reload: SlowKind<ReloadResource> = {
 
 /** The running containers. @throws {ProblemError} `resource.not-in-place` if containerd does not answer */
 async function runningNow(resource: ReloadResource, { node, signal }: ResourceContext): Promise<string[]> {
-  const questions = [idsQuery({ namespace: 'kube-system', container: resource.container }), startsQuery];
+  const questions = [
+    idsQuery(node.layout, { namespace: 'kube-system', container: resource.container }),
+    startsQuery(node.layout),
+  ];
   const [ids, starts] = await node.ask(
     questions.map(({ seconds, argv }) => run(seconds, argv)),
     signal,
@@ -55,7 +59,7 @@ async function reconcile(resource: ReloadResource, context: ResourceContext): Pr
     return;
   }
   await node.ask(
-    running.map((one) => run(10, ctr('tasks', 'kill', '--signal', 'SIGHUP', one))),
+    running.map((one) => run(10, ctr(node.layout, 'tasks', 'kill', '--signal', 'SIGHUP', one))),
     signal,
   );
   for (;;) {

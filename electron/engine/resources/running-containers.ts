@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { layout } from '../../../shared/model/layout.ts';
 import { jsonIn } from '../../../shared/model/text/json.ts';
+import { type HostLayout, ctr, containerBundles } from '../../../shared/model/host-layout.ts';
 import type { CommandResult } from '../node/verbs.ts';
 import type { ResourceQuery } from './seen.ts';
 
@@ -22,13 +22,11 @@ export interface Running {
   readonly started: number;
 }
 
-/** The arguments for containerd's `ctr`, with the socket of Barque's containerd. */
-export const ctr = (...args: string[]): string[] => ['ctr', '-a', layout.containerdSocket, '-n', 'k8s.io', ...args];
-
 /** Prints the ids of the containers with a name, including those that have ended. */
-export const idsQuery = ({ namespace, pod, container }: ContainerName): ResourceQuery => ({
+export const idsQuery = (layout: HostLayout, { namespace, pod, container }: ContainerName): ResourceQuery => ({
   seconds: 15,
   argv: ctr(
+    layout,
     'containers',
     'ls',
     '--quiet',
@@ -43,18 +41,19 @@ export const idsQuery = ({ namespace, pod, container }: ContainerName): Resource
   ),
 });
 
-/** containerd has a directory for each running container. It contains the process id in a file that is written at the start. */
-const bundles = `${layout.run}/containerd/io.containerd.runtime.v2.task/k8s.io`;
 /** Where the host sees the files of a running container. */
-export const rootOf = ({ id }: Running): string => `${bundles}/${id}/rootfs`;
-/** Prints when each running container started. */
-export const startsQuery: ResourceQuery = {
+export const rootOf = (layout: HostLayout, { id }: Running): string => `${containerBundles(layout)}/${id}/rootfs`;
+/** Prints when each running container started: the file with its process id is written then. */
+export const startsQuery = (layout: HostLayout): ResourceQuery => ({
   seconds: 15,
-  argv: ['find', bundles, '-mindepth', '2', '-maxdepth', '2', '-name', 'init.pid', '-printf', '%T@ %h\\n'],
-};
+  argv: ['find', containerBundles(layout), '-mindepth', '2', '-maxdepth', '2', '-name', 'init.pid', '-printf', '%T@ %h\\n'],
+});
 
 /** Prints the directory of each running container, whatever its runtime. */
-export const tasksQuery: ResourceQuery = { seconds: 15, argv: ['find', bundles, '-mindepth', '1', '-maxdepth', '1'] };
+export const tasksQuery = (layout: HostLayout): ResourceQuery => ({
+  seconds: 15,
+  argv: ['find', containerBundles(layout), '-mindepth', '1', '-maxdepth', '1'],
+});
 
 const start = /^(\d{1,12}(?:\.\d{1,12})?) \S*\/([0-9a-f]{64})$/;
 
@@ -75,13 +74,13 @@ export function runningOf(ids: CommandResult | undefined, starts: CommandResult 
  * The flags that the control plane's containers were started with, from the specification that containerd keeps of each: a line with
  * the container's directory and its arguments as JSON.
  */
-export const flagsQuery: ResourceQuery = {
+export const flagsQuery = (layout: HostLayout): ResourceQuery => ({
   seconds: 15,
   argv: [
-    ...['find', bundles, '-mindepth', '2', '-maxdepth', '2', '-name', 'config.json'],
+    ...['find', containerBundles(layout), '-mindepth', '2', '-maxdepth', '2', '-name', 'config.json'],
     ...['-exec', 'grep', '-H', '-o', String.raw`"args":\["kube-.*\],"env":\[`, '{}', '+'],
   ],
-};
+});
 
 const specification = /^\S*\/([0-9a-f]{64})\/config\.json:"args":(\[.*\]),"env":\[$/;
 const flags = z.array(z.string());

@@ -9,18 +9,19 @@ import type { Difference, ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
 import { stateOf } from './path-state.ts';
 import { nameOf } from '../../../shared/plan/resources/name.ts';
-import { ctr, flagsIn, flagsQuery, idsQuery, type Running, runningOf, startsQuery } from './running-containers.ts';
+import { flagsIn, flagsQuery, idsQuery, type Running, runningOf, startsQuery } from './running-containers.ts';
 import { queryKey, type ResourceQuery } from './seen.ts';
+import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 
 type Pod = StaticPodsResource['pods'][number];
 
-const idsOf = ({ node }: StaticPodsResource, { component }: Pod): ResourceQuery =>
-  idsQuery({ namespace: 'kube-system', pod: `${component}-${node}`, container: component });
+const idsOf = (layout: HostLayout, { node }: StaticPodsResource, { component }: Pod): ResourceQuery =>
+  idsQuery(layout, { namespace: 'kube-system', pod: `${component}-${node}`, container: component });
 
-const questionsOf = (resource: StaticPodsResource): ResourceQuery[] => [
-  ...resource.pods.map((pod) => idsOf(resource, pod)),
-  startsQuery,
-  ...(resource.pods.some(({ flags }) => flags !== undefined) ? [flagsQuery] : []),
+const questionsOf = (layout: HostLayout, resource: StaticPodsResource): ResourceQuery[] => [
+  ...resource.pods.map((pod) => idsOf(layout, resource, pod)),
+  startsQuery(layout),
+  ...(resource.pods.some(({ flags }) => flags !== undefined) ? [flagsQuery(layout)] : []),
 ];
 
 /** A pod with its latest container; none where none runs. */
@@ -31,10 +32,14 @@ interface PodNow {
   readonly flags: readonly string[] | undefined;
 }
 
-const nowOf = (resource: StaticPodsResource, answerTo: (question: ResourceQuery) => CommandResult | undefined): PodNow[] =>
+const nowOf = (
+  layout: HostLayout,
+  resource: StaticPodsResource,
+  answerTo: (question: ResourceQuery) => CommandResult | undefined,
+): PodNow[] =>
   resource.pods.map((pod) => {
-    const [container] = runningOf(answerTo(idsOf(resource, pod)), answerTo(startsQuery));
-    return { pod, container, flags: container && flagsIn(answerTo(flagsQuery), container.id) };
+    const [container] = runningOf(answerTo(idsOf(layout, resource, pod)), answerTo(startsQuery(layout)));
+    return { pod, container, flags: container && flagsIn(answerTo(flagsQuery(layout)), container.id) };
   });
 
 /** The latest change of the files that a pod's containers read at their start. A missing file counts as changed. */
@@ -74,11 +79,11 @@ const differencesOf = (lags: readonly Lagging[]): Difference[] =>
   lags.map(({ component, found, wanted }) => ({ aspect: component, found, wanted }));
 
 export const staticPods: SlowKind<StaticPodsResource> = {
-  wants: (resource) => ({ runs: questionsOf(resource), paths: resource.pods.flatMap((pod) => pod.watch) }),
+  wants: (resource, layout) => ({ runs: questionsOf(layout, resource), paths: resource.pods.flatMap((pod) => pod.watch) }),
   differences: (resource, known) =>
     differencesOf(
       lagsOf(
-        nowOf(resource, ({ argv }) => known.seen.runs.get(queryKey(argv))),
+        nowOf(known.layout, resource, ({ argv }) => known.seen.runs.get(queryKey(argv))),
         known,
       ),
     ),
@@ -89,7 +94,8 @@ export const staticPods: SlowKind<StaticPodsResource> = {
 };
 
 /** An error about a container that has ended already does not matter: the next look shows the result. */
-const end = (id: string, how: 'SIGTERM' | 'SIGKILL') => run(10, ctr('tasks', 'kill', '--signal', how, id));
+const end = (layout: HostLayout, id: string, how: 'SIGTERM' | 'SIGKILL') =>
+  run(10, ctr(layout, 'tasks', 'kill', '--signal', how, id));
 
 /**
  * Ends each container that is older than its files, by force after a time limit, and waits until the kubelet has started the next
@@ -98,8 +104,9 @@ const end = (id: string, how: 'SIGTERM' | 'SIGKILL') => run(10, ctr('tasks', 'ki
  */
 async function reconcile(resource: StaticPodsResource, context: ResourceContext, { known }: ReconcileState): Promise<undefined> {
   const { node, signal, emit } = context;
+  const { layout } = node;
   const { graceSeconds, kubeletSeconds = 0, timeoutSeconds } = resource;
-  const questions = questionsOf(resource);
+  const questions = questionsOf(layout, resource);
   const deadline = new Deadline(timeoutSeconds, node);
   /** When each container is told to end next, and how. */
   const due = new Map<string, { readonly at: number; readonly how: 'SIGTERM' | 'SIGKILL' | undefined }>();
@@ -119,6 +126,7 @@ async function reconcile(resource: StaticPodsResource, context: ResourceContext,
       signal,
     );
     const pods = nowOf(
+      layout,
       resource,
       (question) => answers[questions.findIndex(({ argv }) => queryKey(argv) === queryKey(question.argv))],
     );
@@ -130,7 +138,7 @@ async function reconcile(resource: StaticPodsResource, context: ResourceContext,
       return container && how ? [{ id: container.id, how }] : [];
     });
     await node.ask(
-      endings.map(({ id, how }) => end(id, how)),
+      endings.map(({ id, how }) => end(layout, id, how)),
       signal,
     );
     deadline.reached(lags.map(({ component, lag }) => `${component} ${lag}`).join());

@@ -1,5 +1,4 @@
 import { afterEach, expect, it } from 'vitest';
-import { kubeletPki } from '../../../shared/cluster/certificates/leaves.ts';
 import { layout } from '../../../shared/model/layout.ts';
 import { reportText } from '../../../shared/reports/report.ts';
 import { healthy } from '../../../shared/reports/report.fixture.ts';
@@ -26,8 +25,8 @@ it('certificate renewal skips an unreachable worker, even if it is resumed after
 
   expect(await practice.renew()).toMatchObject({ outcome: 'success', problems: [] });
   // no certificate was made for it, and the kubelet may have renewed its own since the workspace saved a copy
-  expect(practice.harm('worker-1').readFile(`${kubeletPki}/kubelet-client-renewed.pem`)).toBeUndefined();
-  expect(practice.harm('master-1').readFile(`${kubeletPki}/kubelet-client-renewed.pem`)).toBeDefined();
+  expect(practice.harm('worker-1').readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`)).toBeUndefined();
+  expect(practice.harm('master-1').readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`)).toBeDefined();
 });
 
 it.each<[string, (host: FaultInjector) => void]>([
@@ -40,7 +39,8 @@ it.each<[string, (host: FaultInjector) => void]>([
   ({ practice } = await savedCluster(1, 2));
   injectFault(practice.harm('worker-1'));
   expect(await practice.renew()).toMatchObject({ outcome: 'success', problems: [] });
-  const isRenewed = (host: string) => practice.harm(host).readFile(`${kubeletPki}/kubelet-client-renewed.pem`) !== undefined;
+  const isRenewed = (host: string) =>
+    practice.harm(host).readFile(`${layout.kubeletPki}/kubelet-client-renewed.pem`) !== undefined;
   expect(['master-1', 'worker-1', 'worker-2'].filter(isRenewed)).toEqual(['master-1', 'worker-2']);
   const report = await gatherReport(practice.workspace, practice.spec, healthy, new AbortController().signal);
   expect(reportText(report, 'en')).toContain('Left out: worker-1: ');

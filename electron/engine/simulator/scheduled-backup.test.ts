@@ -46,7 +46,7 @@ it('apply enables scheduled backups, backup fetches the newest, and a later appl
   };
   expect(await readScheduledStatus()).toEqual({ overdue: false });
   const path = `${layout.backups}/${name}.db`;
-  const save = [`${layout.bin}/etcdctl`, ...etcdctlAccess(etcdClientPkiOf(spec)), 'snapshot', 'save', path];
+  const save = [`${layout.bin}/etcdctl`, ...etcdctlAccess(etcdClientPkiOf(spec, layout)), 'snapshot', 'save', path];
   expect((await practice.run('master-2', ...save)).status).toBe(0);
   for (const times of [1, 2]) {
     const fetched = await practice.operate({ operation: 'back-up', name: `2026020${times}-000000`, fetch: true });

@@ -10,12 +10,13 @@ import { identityOf } from '../../../shared/cluster/record.ts';
 import { networkOf } from '../../../shared/components/chosen.ts';
 import { problem, ProblemError, throwAll } from '../../../shared/problems/problem.ts';
 import { printable } from '../../runtime/printable.ts';
-import { kubectl } from '../cluster/health/kubernetes.ts';
+import { quickKubectl } from '../cluster/health/kubernetes.ts';
 import { withFleet } from '../hosts/fleet.ts';
 import { withVault } from '../hosts/reach.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
 import { readRecord } from '../workspace/record.ts';
 import type { ClusterAccess } from './session.ts';
+import type { HostLayout } from '../../../shared/model/host-layout.ts';
 
 const timeoutSeconds = 15;
 const maxLineLength = 2000;
@@ -24,9 +25,9 @@ const maxLineLength = 2000;
 function runOnHost(
   access: ClusterAccess,
   host: string,
-  commands: readonly (readonly string[])[],
+  commands: (layout: HostLayout) => readonly (readonly string[])[],
   signal: AbortSignal,
-): Promise<CommandResult[]> {
+): Promise<(CommandResult & { readonly program: string })[]> {
   const { workspace, spec, reach, hide } = access;
   const nodes = spec.nodes.filter(({ name }) => name === host);
   if (nodes.length === 0)
@@ -34,11 +35,18 @@ function runOnHost(
   return withVault(workspace, access, () =>
     withFleet({ ...spec, nodes }, reach, signal, async (fleet) => {
       throwAll(fleet.unreachable);
-      const results = await fleet.nodes.get(host)?.ask(
-        commands.map((argv) => run(timeoutSeconds, argv)),
+      const node = fleet.nodes.get(host);
+      const argvs = node ? commands(node.layout) : [];
+      const results = await node?.ask(
+        argvs.map((argv) => run(timeoutSeconds, argv)),
         signal,
       );
-      return (results ?? []).map(({ status, output, errors }) => ({ status, output: hide(output), errors: hide(errors) }));
+      return (results ?? []).map(({ status, output, errors }, at) => ({
+        program: argvs[at]?.[0] ?? '',
+        status,
+        output: hide(output),
+        errors: hide(errors),
+      }));
     }),
   );
 }
@@ -66,12 +74,7 @@ export async function readNodeDetails(
 ): Promise<NodeDetails> {
   const hostname = identityOf(await readRecord(access.workspace.dir), node)?.hostname ?? node;
   const queries = nodeQueries(hostname, [...new Set(['kube-system', ...networkOf(access.spec.network.plugin).namespaces])]);
-  const results = await runOnHost(
-    access,
-    via,
-    queries.map((query) => kubectl(...query)),
-    signal,
-  );
+  const results = await runOnHost(access, via, (layout) => queries.map((query) => quickKubectl(layout, ...query)), signal);
   const details = nodeDetailsOf(results.map(({ output }) => output));
   if (details === undefined) throw commandError(via, 'kubectl get', results);
   return details;
@@ -84,9 +87,9 @@ export async function readServiceLog(
   service: ServiceLog,
   signal: AbortSignal,
 ): Promise<string[]> {
-  const query = logQuery(service, access.spec.etcd.topology === 'stacked');
-  const results = await runOnHost(access, node, [query], signal);
+  const isStacked = access.spec.etcd.topology === 'stacked';
+  const results = await runOnHost(access, node, (layout) => [logQuery(layout, service, isStacked)], signal);
   const lines = tailLines(results[0]?.output ?? '');
-  if (lines.length === 0 && results[0]?.status !== 0) throw commandError(node, query[0] ?? '', results);
+  if (lines.length === 0 && results[0]?.status !== 0) throw commandError(node, results[0]?.program ?? '', results);
   return lines;
 }

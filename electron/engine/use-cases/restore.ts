@@ -108,7 +108,7 @@ function buildEarlierSpec({ record: { spec } }: Backup, current: ClusterSpec, ve
 /** The recorded version, and that of each pod of the control plane: in an unfinished upgrade they differ. */
 async function readVersions({ spec, nodes }: ClusterRecord, fleet: Fleet, signal: AbortSignal): Promise<string[]> {
   const masters = nodes.flatMap(({ name, master }) => (master && fleet.nodes.get(name)) || []);
-  const results = await Promise.all(masters.map((master) => master.ask([run(15, versionsQuery)], signal)));
+  const results = await Promise.all(masters.map((master) => master.ask([run(15, versionsQuery(master.layout))], signal)));
   return [spec.kubernetes.version, ...results.flatMap(([{ output }]) => controlPlaneVersionsIn(output))];
 }
 

@@ -2,7 +2,6 @@ import { z } from 'zod';
 import { minorOf } from '../../catalog/upgrade-path.ts';
 import { clusterRecord } from '../record.ts';
 import { digest } from '../../model/scalars.ts';
-import { layout } from '../../model/layout.ts';
 
 /** The name of a backup: the time in UTC when it was requested, such as 20260131-093005-250. The milliseconds are optional. */
 export const backupName = z.string().regex(/^\d{8}-\d{6}(-\d{3})?$/);
@@ -86,6 +85,3 @@ export const isScheduled = (name: string): boolean => !/-\d{3}$/.test(name);
 
 /** A time limit for work on a snapshot, in seconds: it allows for a disk that gives a process with the lowest priority 2 MB a second. */
 export const secondsFor = (size: number, least: number): number => least + Math.ceil(size / 2_000_000);
-
-/** The program that creates a member's data from a snapshot. */
-export const etcdutl = `${layout.bin}/etcdutl`;

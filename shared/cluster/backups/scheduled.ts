@@ -1,8 +1,8 @@
-import { layout } from '../../model/layout.ts';
 import { timeOf } from './backup.ts';
+import { barqueFiles } from '../../model/layout.ts';
 
 /** Lists the snapshots that a master has made by itself. */
-export const scheduledQuery = ['ls', layout.backups];
+export const scheduledQuery = ['ls', barqueFiles.backups];
 
 /** A snapshot that a master has made by itself. */
 export interface ScheduledBackup {
@@ -12,7 +12,7 @@ export interface ScheduledBackup {
   readonly name: string;
 }
 
-export const pathOfScheduled = ({ name }: ScheduledBackup): string => `${layout.backups}/${name}.db`;
+export const pathOfScheduled = ({ name }: ScheduledBackup): string => `${barqueFiles.backups}/${name}.db`;
 
 /** What the masters have made by themselves. */
 export interface Scheduled {

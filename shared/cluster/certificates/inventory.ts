@@ -1,8 +1,8 @@
-import { layout } from '../../model/layout.ts';
 import { type CertificateName, kubernetesAnchor, pkiNames } from '../../model/pki-names.ts';
-import { etcdFiles } from '../../spec/etcd-files.ts';
+import { etcdFilesOn } from '../../spec/etcd-files.ts';
+import type { NamedNode } from '../../spec/resolve.ts';
 import type { Length } from './validity.ts';
-import { isAutoRenewed, kubeletClient, kubeletPki, type LeafCluster, type LeafGroup, leavesOf, type Signer } from './leaves.ts';
+import { isAutoRenewed, type LeafCluster, type LeafGroup, leavesOf, type Signer } from './leaves.ts';
 
 /** A place of a certificate on a node: a PEM file, or a kubeconfig with the certificate inside. */
 export interface Place {
@@ -19,8 +19,6 @@ export interface Place {
   readonly rotates: boolean;
 }
 
-const kubeletServed = `${kubeletPki}/kubelet.crt`;
-
 /** Every place of a cluster that has a certificate. */
 export function placesOf(cluster: LeafCluster): Place[] {
   const leaves = leavesOf(cluster).flatMap(({ on, group, names, signer }): Place[] => {
@@ -29,14 +27,14 @@ export function placesOf(cluster: LeafCluster): Place[] {
     const path = lies.as === 'pair' ? lies.certificate : lies.path;
     const as = lies.as === 'kubeconfig' ? 'kubeconfig' : 'pem';
     // a kubelet without a serving certificate makes a self-signed one
-    const signers: Place['signers'] = path === kubeletServed ? [signer, 'itself'] : [signer];
-    const rotates = path === kubeletClient || isAutoRenewed(cluster.spec, { on, group });
+    const signers: Place['signers'] = group === 'kubelet' && lies.as === 'pair' ? [signer, 'itself'] : [signer];
+    const rotates = lies.as === 'bundle' || isAutoRenewed(cluster.spec, { on, group });
     return [{ host: on.host, path, as, group, kept: [names.certificate], signers, rotates }];
   });
-  return [...cluster.nodes.flatMap(({ name, master }) => authorities(cluster, name, master)), ...leaves];
+  return [...cluster.nodes.flatMap((node) => authorities(cluster, node)), ...leaves];
 }
 
-function authorities({ spec }: LeafCluster, host: string, master: boolean): Place[] {
+function authorities({ spec }: LeafCluster, { name: host, master, layout }: NamedNode): Place[] {
   const place = (path: string, ...kept: CertificateName[]): Place => ({
     host,
     path,
@@ -46,7 +44,7 @@ function authorities({ spec }: LeafCluster, host: string, master: boolean): Plac
     signers: [],
     rotates: false,
   });
-  const etcd = spec.etcd.topology === 'external' ? etcdFiles(spec).ca : `${layout.kubernetesPki}/etcd/ca.crt`;
+  const etcd = spec.etcd.topology === 'external' ? etcdFilesOn(spec, layout).ca : `${layout.kubernetesPki}/etcd/ca.crt`;
   return [
     // a joining node trusts the CA of the kubeconfig that it joined with
     place(`${layout.kubernetesPki}/ca.crt`, pkiNames.kubernetesAuthority.certificate, kubernetesAnchor),

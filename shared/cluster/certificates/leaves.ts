@@ -1,11 +1,11 @@
 import { endpointNames, registryOf } from '../../components/chosen.ts';
 import ipaddr from 'ipaddr.js';
-import { layout } from '../../model/layout.ts';
 import { pkiNames, type PairNames } from '../../model/pki-names.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
-import { etcdFiles } from '../../spec/etcd-files.ts';
 import { apiPort, endpointUrl, type NamedNode } from '../../spec/resolve.ts';
 import { isObject } from '../../model/merge.ts';
+import type { HostLayout } from '../../model/host-layout.ts';
+import { etcdFilesOn } from '../../spec/etcd-files.ts';
 import { leafGroups, type LeafGroup } from './leaf-groups.ts';
 
 // Facts: https://kubernetes.io/docs/setup/best-practices/certificates/ and kubeadm's cmd/kubeadm/app/phases/certs/certlist.go.
@@ -46,10 +46,8 @@ export interface LeafCluster {
   readonly nodes: readonly NamedNode[];
 }
 
-/** Where a kubelet keeps its own certificates. */
-export const kubeletPki = '/var/lib/kubelet/pki';
 /** The kubelet's client certificate: a link to the latest one, with a name that the kubelet chose. */
-export const kubeletClient = `${kubeletPki}/kubelet-client-current.pem`;
+export const kubeletClient = ({ kubeletPki }: HostLayout): string => `${kubeletPki}/kubelet-client-current.pem`;
 
 /** Every certificate of a cluster except CAs: first those of the masters, then the kubelets', then the operator's. */
 export function leavesOf(cluster: LeafCluster): Leaf[] {
@@ -84,7 +82,7 @@ export type PlacedLeaf = Leaf & { readonly on: { readonly host: string; readonly
 type LeafOnNode = Leaf & { readonly on: NonNullable<Leaf['on']> };
 
 /**
- * The certificates that kubeadm makes below /etc/kubernetes/pki on a master if they are missing. Those of an external etcd are
+ * The certificates that kubeadm makes in the PKI directory on a master if they are missing. Those of an external etcd are
  * not among them.
  */
 export const leavesOfMasters = (cluster: LeafCluster): PlacedLeaf[] =>
@@ -137,7 +135,7 @@ const pair = (path: string): LeafStorage => ({ as: 'pair', certificate: `${path}
 const administrators = ({ kubernetes }: ClusterSpec): string =>
   Number(kubernetes.version.split('.')[1]) >= 29 ? 'kubeadm:cluster-admins' : 'system:masters';
 
-function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress }: NamedNode): Leaf[] {
+function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, layout }: NamedNode): Leaf[] {
   const external = spec.etcd.topology === 'external';
   const member: LeafIdentity = {
     commonName: hostname,
@@ -154,7 +152,7 @@ function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress }: Name
   });
   const apiServer = client('kube-apiserver-etcd-client');
   if (external) {
-    const { server, peer, client: towards } = etcdFiles(spec);
+    const { server, peer, client: towards } = etcdFilesOn(spec, layout);
     return [
       leaf(pkiNames.etcdServer(name), member, { as: 'pair', ...server }),
       leaf(pkiNames.etcdPeer(name), member, { as: 'pair', ...peer }),
@@ -177,7 +175,7 @@ function apiServerLeaves(cluster: LeafCluster, node: NamedNode): Leaf[] {
     names,
     signer,
     identity,
-    on: { host: node.name, lies: pair(`${layout.kubernetesPki}/${file}`) },
+    on: { host: node.name, lies: pair(`${node.layout.kubernetesPki}/${file}`) },
   });
   const server: LeafIdentity = {
     commonName: 'kube-apiserver',
@@ -206,11 +204,16 @@ function kubeconfigs({ spec }: LeafCluster, node: NamedNode): Leaf[] {
     leaf(
       pkiNames.controllerManager(node.name),
       client('system:kube-controller-manager'),
-      '/etc/kubernetes/controller-manager.conf',
+      node.layout.controllerManagerConf,
       local,
     ),
-    leaf(pkiNames.scheduler(node.name), client('system:kube-scheduler'), '/etc/kubernetes/scheduler.conf', local),
-    leaf(pkiNames.masterAdmin(node.name), client('kubernetes-admin', administrators(spec)), layout.adminConf, endpointUrl(spec)),
+    leaf(pkiNames.scheduler(node.name), client('system:kube-scheduler'), node.layout.schedulerConf, local),
+    leaf(
+      pkiNames.masterAdmin(node.name),
+      client('kubernetes-admin', administrators(spec)),
+      node.layout.adminConf,
+      endpointUrl(spec),
+    ),
   ];
 }
 
@@ -231,7 +234,7 @@ function registryLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, ma
   ];
 }
 
-const kubeletLeaves = ({ name, hostname, nodeAddress }: NamedNode): Leaf[] => {
+const kubeletLeaves = ({ name, hostname, nodeAddress, layout }: NamedNode): Leaf[] => {
   const user = `system:node:${hostname}`;
   const served = { ...client(user, 'system:nodes'), purposes: ['server'] as const, sans: { dns: [hostname], ip: [nodeAddress] } };
   return [
@@ -240,14 +243,17 @@ const kubeletLeaves = ({ name, hostname, nodeAddress }: NamedNode): Leaf[] => {
       names: pkiNames.kubelet(name),
       signer: 'kubernetes',
       identity: client(user, 'system:nodes'),
-      on: { host: name, lies: { as: 'bundle', path: kubeletClient } },
+      on: { host: name, lies: { as: 'bundle', path: kubeletClient(layout) } },
     },
     {
       group: 'kubelet',
       names: pkiNames.kubeletServer(name),
       signer: 'kubernetes',
       identity: served,
-      on: { host: name, lies: { as: 'pair', certificate: `${kubeletPki}/kubelet.crt`, key: `${kubeletPki}/kubelet.key` } },
+      on: {
+        host: name,
+        lies: { as: 'pair', certificate: `${layout.kubeletPki}/kubelet.crt`, key: `${layout.kubeletPki}/kubelet.key` },
+      },
     },
   ];
 };

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { layout } from '../../model/layout.ts';
 import { type EtcdAlarm, etcdAlarm } from '../../model/observed.ts';
+import type { HostLayout } from '../../model/host-layout.ts';
 import { etcdJson, wide } from './etcd-json.ts';
 
 // Facts: https://etcd.io/docs/v3.6/op-guide/maintenance/. Under an alarm `endpoint status` succeeds and lists it among its
@@ -42,9 +42,9 @@ export const etcdDatabases = (answer: string): EtcdDatabase[] | undefined =>
 export const etcdMetricsUrl = 'http://127.0.0.1:2381';
 
 /** Asks the member on this host for its quota, which etcd 3.5 has only in its metrics. kubectl is the HTTP client of every node. */
-export const etcdQuotaQuery: readonly string[] = [
+export const etcdQuotaQuery = (layout: HostLayout): string[] => [
   ...['sh', '-c', '"$@" | grep ^etcd_server_quota_backend_bytes', 'sh'],
-  ...[`${layout.bin}/kubectl`, '--request-timeout=3s', '--token=none', '--server', etcdMetricsUrl, 'get', '--raw', '/metrics'],
+  ...[layout.kubectl, '--request-timeout=3s', '--token=none', '--server', etcdMetricsUrl, 'get', '--raw', '/metrics'],
 ];
 
 /** The quota in bytes in an answer to `etcdQuotaQuery`; undefined if there is none. */

@@ -1,4 +1,5 @@
 import type { JsonObject } from '../../model/merge.ts';
+import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
 import type { ScannedItem } from './scan.ts';
 
 /** What was read on a node. */
@@ -102,36 +103,36 @@ const kubelet = (id: string, setting: string, wanted: string, holds: Holds): Ite
 });
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
 
-const manifests = '/etc/kubernetes/manifests';
 const [api, manager, scheduler] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
 /** The files that are looked at, besides those that the spec places elsewhere. */
-export const scannedFiles: readonly string[] = [
-  ...[api, manager, scheduler, 'etcd'].map((name) => `${manifests}/${name}.yaml`),
-  ...['admin', 'scheduler', 'controller-manager', 'kubelet'].map((name) => `/etc/kubernetes/${name}.conf`),
-  ...['/etc/kubernetes/pki', '/etc/kubernetes/pki/ca.crt', '/etc/kubernetes/pki/ca.key'],
-  ...['/etc/systemd/system/kubelet.service.d/10-kubeadm.conf', '/var/lib/kubelet/config.yaml'],
+export const scannedFiles = (layout: HostLayout): string[] => [
+  ...[api, manager, scheduler, 'etcd'].map((pod) => manifestPath(layout, pod)),
+  ...[layout.adminConf, layout.schedulerConf, layout.controllerManagerConf, layout.kubeletConf],
+  ...[layout.kubernetesPki, `${layout.kubernetesPki}/ca.crt`, `${layout.kubernetesPki}/ca.key`],
+  ...[layout.kubeletDropIn, layout.kubeletConfig],
 ];
 
-/** Files whose places depend on the spec: etcd's data, and the configuration of the pod network. */
+/** Where a node has its files: those of its layout, etcd's data, and the configuration of the pod network. */
 export interface ScannedPlaces {
+  readonly layout: HostLayout;
   readonly etcdData: string;
   readonly cni: string;
 }
 
 /** The items of the benchmark that can be told from files and settings. */
-export const itemsOf = ({ etcdData, cni }: ScannedPlaces): readonly Item[] => [
-  ...file('masters', '1.1.1', '1.1.2', `${manifests}/${api}.yaml`),
-  ...file('masters', '1.1.3', '1.1.4', `${manifests}/${manager}.yaml`),
-  ...file('masters', '1.1.5', '1.1.6', `${manifests}/${scheduler}.yaml`),
-  ...file('masters', '1.1.7', '1.1.8', `${manifests}/etcd.yaml`),
+export const itemsOf = ({ layout, etcdData, cni }: ScannedPlaces): readonly Item[] => [
+  ...file('masters', '1.1.1', '1.1.2', manifestPath(layout, api)),
+  ...file('masters', '1.1.3', '1.1.4', manifestPath(layout, manager)),
+  ...file('masters', '1.1.5', '1.1.6', manifestPath(layout, scheduler)),
+  ...file('masters', '1.1.7', '1.1.8', manifestPath(layout, 'etcd')),
   ...file('nodes', '1.1.9', '1.1.10', cni),
   ...file('masters', '1.1.11', '1.1.12', etcdData, 0o700),
-  ...file('masters', '1.1.13', '1.1.14', '/etc/kubernetes/admin.conf'),
-  ...file('masters', '1.1.15', '1.1.16', '/etc/kubernetes/scheduler.conf'),
-  ...file('masters', '1.1.17', '1.1.18', '/etc/kubernetes/controller-manager.conf'),
-  ...file('masters', '1.1.20', '1.1.19', '/etc/kubernetes/pki/ca.crt', 0o644),
-  ...file('masters', '1.1.21', '1.1.19', '/etc/kubernetes/pki/ca.key'),
+  ...file('masters', '1.1.13', '1.1.14', layout.adminConf),
+  ...file('masters', '1.1.15', '1.1.16', layout.schedulerConf),
+  ...file('masters', '1.1.17', '1.1.18', layout.controllerManagerConf),
+  ...file('masters', '1.1.20', '1.1.19', `${layout.kubernetesPki}/ca.crt`, 0o644),
+  ...file('masters', '1.1.21', '1.1.19', `${layout.kubernetesPki}/ca.key`),
   flag('1.2.1', api, 'authentication-config', 'set', set),
   flag('1.2.2', api, 'token-auth-file', '-', unset),
   flag('1.2.4', api, 'kubelet-client-certificate', 'set', set),
@@ -170,10 +171,10 @@ export const itemsOf = ({ etcdData, cni }: ScannedPlaces): readonly Item[] => [
   flag('2.5', 'etcd', 'peer-client-cert-auth', 'true', is('true')),
   flag('2.6', 'etcd', 'peer-auto-tls', 'not true', isNot('true')),
   flag('3.2.1', api, 'audit-policy-file', 'set', set),
-  ...file('nodes', '4.1.1', '4.1.2', '/etc/systemd/system/kubelet.service.d/10-kubeadm.conf'),
-  ...file('nodes', '4.1.5', '4.1.6', '/etc/kubernetes/kubelet.conf'),
-  ...file('nodes', '4.1.7', '4.1.8', '/etc/kubernetes/pki/ca.crt', 0o644),
-  ...file('nodes', '4.1.9', '4.1.10', '/var/lib/kubelet/config.yaml'),
+  ...file('nodes', '4.1.1', '4.1.2', layout.kubeletDropIn),
+  ...file('nodes', '4.1.5', '4.1.6', layout.kubeletConf),
+  ...file('nodes', '4.1.7', '4.1.8', `${layout.kubernetesPki}/ca.crt`, 0o644),
+  ...file('nodes', '4.1.9', '4.1.10', layout.kubeletConfig),
   kubelet('4.2.1', 'authentication.anonymous.enabled', 'false', is('false')),
   kubelet('4.2.2', 'authorization.mode', 'Webhook', is('Webhook')),
   kubelet('4.2.3', 'authentication.x509.clientCAFile', 'set', set),

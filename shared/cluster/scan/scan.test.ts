@@ -4,6 +4,7 @@ import { shown } from '../../model/content.ts';
 import { etcdEnvironment } from '../../templates/etcd.ts';
 import { sample } from '../../templates/sample.fixture.ts';
 import { yaml } from '../../model/text/yaml.ts';
+import { barqueLayout } from '../../model/layout.ts';
 import { evaluated, type Seen } from './items.ts';
 import { flagsInEnvironment, flagsOf, kubeletConfigurationOf } from './read.ts';
 import { differing, reasons } from './scan.ts';
@@ -28,7 +29,7 @@ function seenWith(flags: Readonly<Record<string, string>>, mode = 0o600): Seen {
     kubelet: kubeletConfigurationOf(yaml({ kind: 'KubeletConfiguration', authentication: { anonymous: { enabled: false } } })),
   };
 }
-const places = { etcdData: '/var/lib/etcd', cni: '/etc/cni/net.d/10-flannel.conflist' };
+const places = { layout: barqueLayout, etcdData: '/var/lib/etcd', cni: '/etc/cni/net.d/10-flannel.conflist' };
 const statesOf = (seen: Seen) => new Map(evaluated(seen, places).map(({ id, state }) => [id, state]));
 
 describe('a scan', () => {

@@ -1,5 +1,5 @@
 import type { Words } from '../../model/language.ts';
-import { layout } from '../../model/layout.ts';
+import { barqueFiles } from '../../model/layout.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import * as steps from '../../plan/steps/backup.ts';
@@ -48,7 +48,12 @@ function ageOf(name: string, now: number): Words {
 const cleared = ({ masters }: FoundCluster, host: string): StepDraft[] =>
   masters
     .filter(({ name }) => name === host)
-    .map((node) => ({ phase: 'etcd', kind: steps.clearSnapshot, node, resources: [{ kind: 'absent', path: layout.snapshots }] }));
+    .map((node) => ({
+      phase: 'etcd',
+      kind: steps.clearSnapshot,
+      node,
+      resources: [{ kind: 'absent', path: barqueFiles.snapshots }],
+    }));
 
 /** Brings the newest snapshot that the masters have made by themselves, unless the workspace has it. */
 function fetched(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { readonly refused: Problem } {
@@ -58,7 +63,7 @@ function fetched(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { rea
   const node = masters.find(({ name }) => name === newest?.host);
   if (newest === undefined || node === undefined) return { refused: problem('backup.none-scheduled', {}) };
   if (backups.some(({ name }) => name === newest.name)) return [];
-  const path = `${layout.snapshots}/${newest.name}.db`;
+  const path = `${barqueFiles.snapshots}/${newest.name}.db`;
   return [
     {
       phase: 'etcd',

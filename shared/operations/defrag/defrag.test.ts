@@ -3,6 +3,7 @@ import { bare, memberOf } from '../../../test/fixtures/cluster.ts';
 import { foundWith } from '../../../test/fixtures/found-cluster.ts';
 import { specOf } from '../../../test/fixtures/site.ts';
 import type { EtcdView } from '../../model/observed.ts';
+import { barqueLayout } from '../../model/layout.ts';
 import { planOf } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/name.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
@@ -17,7 +18,7 @@ const member = (host: string, change: Partial<EtcdView>) => ({
 
 const intentOf = (cluster: FoundCluster, done: readonly string[] = []): Intent =>
   planWith(defrag, cluster, { operation: 'defrag', ordered: '20260131-093005' }, ({ host, argv }) =>
-    argv === etcdQuotaQuery
+    argv.join() === etcdQuotaQuery(barqueLayout).join()
       ? { status: 0, output: 'etcd_server_quota_backend_bytes 2.147483648e+09\n' }
       : { status: done.includes(host) ? 0 : 1, output: '' },
   );

@@ -1,7 +1,7 @@
 import { isServing } from '../../cluster/state.ts';
 import { mountOf } from '../../cluster/facts/mount-of.ts';
-import { layout } from '../../model/layout.ts';
 import type { EtcdView } from '../../model/observed.ts';
+import { barqueFiles } from '../../model/layout.ts';
 import { idsOf } from '../planner/components.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
 import { disarmStep, etcdRollingUpdate, etcdctlWithLongTimeout, rewritingSeconds } from '../planner/etcd-maintenance.ts';
@@ -27,7 +27,7 @@ interface Member {
 }
 
 /** Has a file for the request once a master's member is defragmented. */
-const progress = `${layout.state}/defrag`;
+const progress = `${barqueFiles.state}/defrag`;
 const isDoneQuery = (ordered: string): string[] => ['test', '-f', `${progress}/${ordered}`];
 
 /** Free besides the copy of the data, in bytes. */
@@ -41,11 +41,11 @@ export const defrag: Planner<DefragRequest> = {
   // under NOSPACE, API servers and nodes come and go
   mayBecome: () => true,
   queries: ({ masters }, { ordered }) =>
-    masters.flatMap(({ name: host }) => [isDoneQuery(ordered), etcdQuotaQuery].map((argv) => ({ host, argv }))),
+    masters.flatMap(({ name: host, layout }) => [isDoneQuery(ordered), etcdQuotaQuery(layout)].map((argv) => ({ host, argv }))),
   plan: (cluster, { ordered }, answerTo) => {
     const members = cluster.masters.map((node): Member => {
       const etcd = cluster.observed.hosts.find(({ host }) => host === node.name)?.etcd;
-      const quota = etcd?.quota ?? etcdQuotaIn(answerTo({ host: node.name, argv: etcdQuotaQuery }).output);
+      const quota = etcd?.quota ?? etcdQuotaIn(answerTo({ host: node.name, argv: etcdQuotaQuery(node.layout) }).output);
       return { node, etcd, quota, isDone: answerTo({ host: node.name, argv: isDoneQuery(ordered) }).status === 0 };
     });
     const refused = obstacles(cluster, members);
@@ -78,16 +78,23 @@ function lackOfSpace({ node: { name: host, storage, facts }, etcd, isDone }: Mem
 const rankOf = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads ? 2 : 1);
 
 function stepsOf(cluster: FoundCluster, members: readonly Member[], ordered: string): StepDraft[] {
-  const pki = etcdClientPkiOf(cluster.spec);
+  const pki = etcdClientPkiOf(cluster.spec, cluster.first.layout);
   const seconds = rewritingSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
   const quotas = members.flatMap(({ quota }) => quota ?? []);
   const inTurn = members.toSorted((a, b) => rankOf(a) - rankOf(b)).map(({ node }) => node);
-  const defragmented: Resource[] = [
+  const defragmented = ({ layout }: SiteNode): Resource[] => [
     { kind: 'directory', path: progress, mode: 0o700 },
     {
       kind: 'command',
       unit: 'etcd-defrag',
-      argv: ['sh', '-c', '"$@" && touch "$0"', `${progress}/${ordered}`, ...etcdctlWithLongTimeout(pki), 'defrag'],
+      argv: [
+        'sh',
+        '-c',
+        '"$@" && touch "$0"',
+        `${progress}/${ordered}`,
+        ...etcdctlWithLongTimeout(layout, etcdClientPkiOf(cluster.spec, layout)),
+        'defrag',
+      ],
       done: isDoneQuery(ordered),
       timeoutSeconds: seconds,
       undo: 'none-needed',
@@ -101,7 +108,7 @@ function stepsOf(cluster: FoundCluster, members: readonly Member[], ordered: str
   };
   const turn = { kind: kinds.defragment, back: kinds.serveAgain, needs: idsOf([compacting]) };
   const turns = etcdRollingUpdate(cluster, inTurn, turn, (node) =>
-    members.some((member) => member.node === node && member.isDone) ? [] : defragmented,
+    members.some((member) => member.node === node && member.isDone) ? [] : defragmented(node),
   );
   // before the sizes are checked: if they are still too large, the user deletes objects, and a resumed run must begin anew
   const clearing = inTurn.map((node): StepDraft => ({

@@ -4,9 +4,10 @@ import { dnsNodes } from '../../cluster/health/dns-spread.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { endpointOf } from '../../components/chosen.ts';
 import type { Words } from '../../model/language.ts';
-import { layout } from '../../model/layout.ts';
 import { commandLine } from '../../model/text/shell-words.ts';
-import { type FaultName, type FaultResource } from '../../plan/resources/fault.ts';
+import { type HostLayout, kubectl, ctr } from '../../model/host-layout.ts';
+import { barqueFiles } from '../../model/layout.ts';
+import type { FaultName, FaultResource } from '../../plan/resources/fault.ts';
 import type { HealthCheckResource } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { stepId } from '../../plan/step-draft.ts';
@@ -14,7 +15,6 @@ import type { StepKind } from '../../plan/step-kind.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { drillBudget } from '../../spec/cluster-spec.ts';
 import type { CleanupStep, FoundCluster, Intent, Planner } from '../operation.ts';
-import { kubectl } from '../planner/drain.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
 import { healthChecksAfter } from '../planner/health-checks-after.ts';
 import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
@@ -34,13 +34,13 @@ import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 
 /** A fault outlasts the budget by this time, so that an outage that ends only with it fails. */
 const marginSeconds = 5;
-const manifestPath = `${layout.run}/drill.yaml`;
+const probesManifest = `${barqueFiles.run}/drill.yaml`;
 
 type Fault = Pick<FaultResource, 'fault' | 'hosts'>;
 
 const imagesQuery = ({ first }: FoundCluster): HostQuery => ({
   host: first.name,
-  argv: ['ctr', '-a', layout.containerdSocket, '-n', 'k8s.io', 'images', 'ls', '--quiet'],
+  argv: ctr(first.layout, 'images', 'ls', '--quiet'),
 });
 
 /** Injects one fault after the other, each into a cluster that has just passed its health checks. */
@@ -87,11 +87,11 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       resources,
     });
     const start = step(kinds.startProbes, [
-      { kind: 'manifest', path: manifestPath, content: drillManifest(setup.namespace, senders, image) },
+      { kind: 'manifest', path: probesManifest, content: drillManifest(setup.namespace, senders, image) },
       ...(image === undefined ? [] : [healthCheck({ name: 'system-pods-ready', namespaces: [setup.namespace] }, 120)]),
     ]);
     const healthChecks = healthChecksOf(cluster);
-    const end = step(kinds.deleteProbes, withoutProbes);
+    const end = step(kinds.deleteProbes, withoutProbes(first.layout));
     // named after the cluster: the master that runs them need not be the one that they hit
     const injections = faults.map((one) => ({
       ...step(kinds.faultStep(one.fault), [{ kind: 'fault', ...one, healthChecks }]),
@@ -136,7 +136,7 @@ function impossible({ faults: asked = [] }: DrillRequest, possible: readonly Fau
 }
 
 function setupOf(
-  { spec, nodes, endpointHosts }: FoundCluster,
+  { spec, nodes, first, endpointHosts }: FoundCluster,
   request: DrillRequest,
   senders: readonly SiteNode[],
   probes: DrillSetup['probes'],
@@ -153,7 +153,7 @@ function setupOf(
     isBalanced: virtualAddress === undefined || serving !== undefined,
     vip: virtualAddress ?? virtualService?.address,
     endpointHosts: wantedEndpointHosts({ spec, endpointHosts }).map(named),
-    etcd: { pki: etcdClientPkiOf(spec), isStacked: spec.etcd.topology === 'stacked' },
+    etcd: { pki: etcdClientPkiOf(spec, first.layout), isStacked: spec.etcd.topology === 'stacked' },
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),
     podSubnet: spec.network.podSubnet,
@@ -177,19 +177,23 @@ const healed: Resource = {
   undo: 'none-needed',
 };
 
-const namespaces = (verb: string, ...more: string[]): string =>
-  commandLine([...kubectl, verb, 'namespaces', '-l', drillLabel, ...more]);
-const withoutProbes: readonly Resource[] = [
+const namespaces = (layout: HostLayout, verb: string, ...more: string[]): string =>
+  commandLine(kubectl(layout, verb, 'namespaces', '-l', drillLabel, ...more));
+const withoutProbes = (layout: HostLayout): Resource[] => [
   {
     kind: 'command',
     unit: 'delete-drill-pods',
     // after a cancel the API may still be failing over
-    argv: ['sh', '-c', `for try in 1 2 3 4; do ${namespaces('delete', '--wait=false')} && exit; sleep 2; done; exit 1`],
-    done: ['sh', '-c', `left=$(${namespaces('get', '--field-selector=status.phase=Active', '-o', 'name')}) && [ -z "$left" ]`],
+    argv: ['sh', '-c', `for try in 1 2 3 4; do ${namespaces(layout, 'delete', '--wait=false')} && exit; sleep 2; done; exit 1`],
+    done: [
+      'sh',
+      '-c',
+      `left=$(${namespaces(layout, 'get', '--field-selector=status.phase=Active', '-o', 'name')}) && [ -z "$left" ]`,
+    ],
     timeoutSeconds: 60,
     undo: 'none-needed',
   },
-  { kind: 'absent', path: manifestPath },
+  { kind: 'absent', path: probesManifest },
 ];
 
 function notesOf({ seconds, budget }: DrillSetup, faults: readonly Fault[], worker: SiteNode | undefined): Words[] {

@@ -1,21 +1,24 @@
 import type { SiteNode } from '../../cluster/site.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { FoundCluster } from '../operation.ts';
-import { kubectl } from '../planner/drain.ts';
 import { dnsNodes, dnsNodesQuery } from '../../cluster/health/dns-spread.ts';
 import { faultDirectory } from './scripts.ts';
 import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 import { declaredHostsOf } from '../../components/chosen.ts';
+import { kubectl } from '../../model/host-layout.ts';
 
-export const dnsQuery = ({ first }: FoundCluster): HostQuery => ({ host: first.name, argv: [...kubectl, ...dnsNodesQuery] });
+export const dnsQuery = ({ first }: FoundCluster): HostQuery => ({
+  host: first.name,
+  argv: kubectl(first.layout, ...dnsNodesQuery),
+});
 const kubeProxyQuery = ({ first }: FoundCluster): HostQuery => ({
   host: first.name,
-  argv: [...kubectl, '-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'yaml'],
+  argv: kubectl(first.layout, '-n', 'kube-system', 'get', 'configmap', 'kube-proxy', '-o', 'yaml'),
 });
-const nodeQueries = ({ name: host }: SiteNode): Record<'kubeletServer' | 'activeFault' | 'xfrmPolicies', HostQuery> => ({
-  kubeletServer: { host, argv: ['sed', '-n', 's/^ *server: //p', '/etc/kubernetes/kubelet.conf'] },
+const nodeQueries = ({ name: host, layout }: SiteNode): Record<'kubeletServer' | 'activeFault' | 'xfrmPolicies', HostQuery> => ({
+  kubeletServer: { host, argv: ['sed', '-n', 's/^ *server: //p', layout.kubeletConf] },
   activeFault: { host, argv: ['test', '-e', faultDirectory] },
   xfrmPolicies: { host, argv: ['ip', 'xfrm', 'policy', 'list'] },
 });

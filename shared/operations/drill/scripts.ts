@@ -1,10 +1,10 @@
-import { layout } from '../../model/layout.ts';
 import { quoted } from '../../model/text/shell-words.ts';
+import { barqueFiles } from '../../model/layout.ts';
 
 // Facts: ip-xfrm(8), systemd-run(1).
 
 /** Exists from before a fault until it has healed. A boot deletes it, as it ends every fault. */
-export const faultDirectory = `${layout.run}/fault`;
+export const faultDirectory = `${barqueFiles.run}/fault`;
 export const healScript = `${faultDirectory}/heal`;
 const armed = `${faultDirectory}/armed`;
 const unit = 'barque-heal';

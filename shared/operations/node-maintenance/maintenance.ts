@@ -10,7 +10,6 @@ import {
   drainQueries,
   drainSeconds,
   drainsInTurn,
-  kubectl,
   notReadyNodes,
   uncordoned,
 } from '../planner/drain.ts';
@@ -18,12 +17,13 @@ import type { StepDraft } from '../planner/step.ts';
 import { unknownNodes } from '../unknown-nodes.ts';
 import type { MaintenanceRequest } from './request.ts';
 import type { AnswerTo } from '../queries.ts';
+import { type HostLayout, kubectl } from '../../model/host-layout.ts';
 
 const labels = Object.values(cordonLabels);
 
 /** Prints `true/` for a cordoned node, followed by the values of Barque's labels. */
-const cordonQuery = ({ hostname }: NamedNode): string[] => [
-  ...[...kubectl, 'get', 'node', hostname, '-o'],
+const cordonQuery = (layout: HostLayout, { hostname }: NamedNode): string[] => [
+  ...kubectl(layout, 'get', 'node', hostname, '-o'),
   `jsonpath={.spec.unschedulable}/${labels.map((label) => `{.metadata.labels.${label}}`).join('')}`,
 ];
 
@@ -34,15 +34,15 @@ const chosen = ({ nodes, away }: FoundCluster, request: MaintenanceRequest): Nam
 export const maintenance: Planner<MaintenanceRequest> = {
   mayBecome: () => true,
   queries: (cluster, request) => {
-    const [host, nodes] = [cluster.first.name, chosen(cluster, request)];
-    if (request.action === 'uncordon') return nodes.map((node) => ({ host, argv: cordonQuery(node) }));
-    return request.action === 'drain' ? drainQueries(host, nodes) : [];
+    const [{ first }, nodes] = [cluster, chosen(cluster, request)];
+    if (request.action === 'uncordon') return nodes.map((node) => ({ host: first.name, argv: cordonQuery(first.layout, node) }));
+    return request.action === 'drain' ? drainQueries(first, nodes) : [];
   },
   plan: (cluster, request, answerTo) => {
     const nodes = chosen(cluster, request);
     const { refused, warnings } =
       request.action === 'drain'
-        ? drainCosts(cluster.first.name, nodes, answerTo, { ...request, now: cluster.observed.at })
+        ? drainCosts(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
         : { refused: request.action === 'uncordon' ? cordonedByOthers(cluster, nodes, answerTo) : [], warnings: [] };
     return {
       refused: [...unknownNodes(cluster, request.nodes), ...refused],
@@ -55,7 +55,7 @@ export const maintenance: Planner<MaintenanceRequest> = {
 
 const cordonedByOthers = ({ first }: FoundCluster, nodes: readonly NamedNode[], answerTo: AnswerTo): Problem[] =>
   nodes
-    .filter((node) => answerTo({ host: first.name, argv: cordonQuery(node) }).output.trim() === 'true/')
+    .filter((node) => answerTo({ host: first.name, argv: cordonQuery(first.layout, node) }).output.trim() === 'true/')
     .map(({ name: host, hostname }) => problem('node.cordoned-by-other', { hostname }, { host }));
 
 function stepsOf(
@@ -69,13 +69,13 @@ function stepsOf(
       ...onMaster,
       of,
       kind: kinds.uncordon,
-      resources: labels.map((label) => uncordoned(of, label)),
+      resources: labels.map((label) => uncordoned(first.layout, of, label)),
     }));
   const cordons = nodes.map((of): StepDraft => ({
     ...onMaster,
     of,
     kind: kinds.cordon,
-    resources: [cordoned(of, cordonLabels.maintenance)],
+    resources: [cordoned(first.layout, of, cordonLabels.maintenance)],
   }));
   if (action === 'cordon') return cordons;
   // all are cordoned first, so that no pod is evicted twice

@@ -1,5 +1,5 @@
 import { secret } from '../../model/content.ts';
-import { unitPath } from '../../model/layout.ts';
+import { unitPath, layout } from '../../model/layout.ts';
 import { pkiNames } from '../../model/pki-names.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site } from '../../cluster/site.ts';
@@ -29,7 +29,7 @@ export function renewalTimers(site: Site): StepDraft[] {
       { kind: 'directory', path: directory, mode: 0o700 },
       ...(spec.etcd.topology === 'external' ? authority : []),
       { kind: 'file', path: kubeadmConfig, mode: 0o600, content: renewalDocuments(spec, node) },
-      { kind: 'file', path: script, mode: 0o600, content: renewalScript(site, node, etcdClientPkiOf(spec)) },
+      { kind: 'file', path: script, mode: 0o600, content: renewalScript(site, node, etcdClientPkiOf(spec, layout)) },
       { kind: 'file', path: unitPath(service), mode: 0o644, content: renewalService },
       { kind: 'file', path: unitPath(timer), mode: 0o644, content: renewalTimer },
       { kind: 'service', unit: timer, started: true, watch: [unitPath(service), unitPath(timer)] },

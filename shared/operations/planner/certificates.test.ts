@@ -5,6 +5,7 @@ import type { FileResource } from '../../plan/resources/file.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import { certificates, etcdMemberPki } from './certificates.ts';
 import { etcdClientPkiOf } from './etcd.ts';
+import { layout } from '../../model/layout.ts';
 
 const pki = '/etc/kubernetes/pki';
 /** The files that the step for the first master writes. */
@@ -77,7 +78,7 @@ describe('the files of an external etcd member', () => {
     for (const files of ['standard', 'classic'] as const) {
       const { site, paths } = of(files);
       expect(certificates(site)[0]?.resources.filter((r) => r.kind === 'file' && paths.includes(r.path))).toEqual([]);
-      expect(paths).toEqual(expect.arrayContaining(Object.values(etcdClientPkiOf(site.spec))));
+      expect(paths).toEqual(expect.arrayContaining(Object.values(etcdClientPkiOf(site.spec, layout))));
       expect(paths).toContain(etcdFiles(site.spec).ca);
     }
   });

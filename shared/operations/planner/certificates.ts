@@ -3,9 +3,9 @@ import { leavesOfMasters } from '../../cluster/certificates/leaves.ts';
 import { certificate, secret } from '../../model/content.ts';
 import { layout } from '../../model/layout.ts';
 import { kubernetesAnchor, pkiNames, type PairNames } from '../../model/pki-names.ts';
+import { etcdFilesOn } from '../../spec/etcd-files.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
-import { etcdFiles } from '../../spec/etcd-files.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 
@@ -72,8 +72,8 @@ export const certificates = (site: Site): StepDraft[] =>
   }));
 
 /** The files of an external etcd member: its own certificates, the CA certificate, and the API server's client certificate. */
-export function etcdMemberPki({ spec }: Pick<Site, 'spec'>, node: Pick<SiteNode, 'name'>): FileResource[] {
-  const { ca, server, peer, client } = etcdFiles(spec);
+export function etcdMemberPki({ spec }: Pick<Site, 'spec'>, node: Pick<SiteNode, 'name' | 'layout'>): FileResource[] {
+  const { ca, server, peer, client } = etcdFilesOn(spec, node.layout);
   return [
     { kind: 'file', path: ca, mode: 0o644, content: [certificate(pkiNames.etcdAuthority.certificate)] },
     ...files(server, pkiNames.etcdServer(node.name)),

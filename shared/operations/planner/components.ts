@@ -11,7 +11,6 @@ import {
   runtimeOf,
 } from '../../components/chosen.ts';
 import type { Needs } from '../../cluster/facts/query.ts';
-import { manifestPath } from '../../health/tracked.ts';
 import { layout } from '../../model/layout.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
@@ -21,6 +20,7 @@ import { nodesReady, systemPodsReady } from '../../plan/steps/health-checks.ts';
 import { changeEndpoint } from '../../plan/steps/settings.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { yaml } from '../../model/text/yaml.ts';
+import { manifestPath } from '../../model/host-layout.ts';
 import { placeOf } from './place.ts';
 import { kubeletSeconds } from './reconfigure/written-by-kubeadm.ts';
 import { staticPods } from './restart.ts';
@@ -57,7 +57,9 @@ function inUse({ spec, bundle }: Site, node: SiteNode, resources: readonly Resou
       images.map(({ repository }) => repository),
     ),
     ...resources,
-    ...(pod === undefined ? [] : [{ ...staticPods(node, [{ component: pod, watch: [manifestPath(pod)] }]), kubeletSeconds }]),
+    ...(pod === undefined
+      ? []
+      : [{ ...staticPods(node, [{ component: pod, watch: [manifestPath(layout, pod)] }]), kubeletSeconds }]),
   ];
 }
 

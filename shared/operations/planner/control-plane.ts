@@ -1,6 +1,6 @@
 import { endpoint, idsOf } from './components.ts';
 import * as core from '../../plan/steps/core.ts';
-import { kubeletPki, leavesInstead } from '../../cluster/certificates/leaves.ts';
+import { leavesInstead } from '../../cluster/certificates/leaves.ts';
 import { certificate, secret } from '../../model/content.ts';
 import { layout } from '../../model/layout.ts';
 import { pkiNames } from '../../model/pki-names.ts';
@@ -83,7 +83,7 @@ function leavesFor(site: Site): (node: SiteNode) => Resource[] {
     const unlessPresent = keepsLeaves(site, node);
     const files = all.filter(({ on }) => on.host === node.name).flatMap(filesOf);
     if (files.length === 0) return [];
-    return [{ kind: 'directory', path: kubeletPki, mode: 0o755 }, ...files.map((file) => ({ ...file, unlessPresent }))];
+    return [{ kind: 'directory', path: layout.kubeletPki, mode: 0o755 }, ...files.map((file) => ({ ...file, unlessPresent }))];
   };
 }
 
@@ -137,7 +137,7 @@ function init(site: Site, leaves: readonly Resource[]): StepDraft {
 /** Prints a key if Kubernetes has stored anything in this etcd, and fails if etcd has no quorum to answer. */
 const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
   `${layout.bin}/etcdctl`,
-  ...etcdctl(etcdClientPkiOf(spec)),
+  ...etcdctl(etcdClientPkiOf(spec, layout)),
   ...['get', '/registry/', '--prefix', '--keys-only', '--limit=1'],
 ];
 
@@ -187,7 +187,7 @@ const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
     ? { kind: 'absent', path: layout.etcdFounding }
     : {
         kind: 'proof',
-        proof: { name: 'etcd-takes-member', asked: first.name, member: memberName(node), pki: etcdClientPkiOf(spec) },
+        proof: { name: 'etcd-takes-member', asked: first.name, member: memberName(node), pki: etcdClientPkiOf(spec, layout) },
         timeoutSeconds: 60,
       };
 
@@ -215,11 +215,11 @@ function configuration(site: Site, node: SiteNode, documentsOf: typeof kubeadmIn
 function kubeletServer({ name }: SiteNode): Resource[] {
   const names = pkiNames.kubeletServer(name);
   const files = [
-    { path: `${kubeletPki}/kubelet.crt`, mode: 0o644, content: [certificate(names.certificate)] },
-    { path: `${kubeletPki}/kubelet.key`, mode: 0o600, content: [secret(names.key)] },
+    { path: `${layout.kubeletPki}/kubelet.crt`, mode: 0o644, content: [certificate(names.certificate)] },
+    { path: `${layout.kubeletPki}/kubelet.key`, mode: 0o600, content: [secret(names.key)] },
   ];
   return [
-    { kind: 'directory', path: kubeletPki, mode: 0o755 },
+    { kind: 'directory', path: layout.kubeletPki, mode: 0o755 },
     ...files.map((file) => ({ kind: 'file', ...file, unlessPresent: true }) as const),
   ];
 }
@@ -235,7 +235,7 @@ function kubeletCredential(site: Site, node: SiteNode): Resource[] {
   const { spec } = site;
   const unlessPresent = !isJoining(site, node);
   const names = pkiNames.kubelet(node.name);
-  const directory = kubeletPki;
+  const directory = layout.kubeletPki;
   const content = [certificate(names.certificate), secret(names.key)];
   return [
     { kind: 'directory', path: directory, mode: 0o755 },

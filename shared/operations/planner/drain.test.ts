@@ -13,19 +13,21 @@ import { type HostQuery, type HostQueryResult, indexAnswers } from '../queries.t
 import { planWith } from '../queries.fixture.ts';
 import { budgetsQuery, podsQuery, volumesQuery } from '../../cluster/eviction.ts';
 import { nodeImagesQuery } from '../../cluster/node-images.ts';
+import { barqueLayout } from '../../model/layout.ts';
 
+const m1 = { name: 'm1', layout: barqueLayout };
 const listed = (...items: object[]): HostQueryResult => ({ status: 0, output: JSON.stringify({ items }) });
 const now = Date.parse('2026-03-01T12:00:00Z');
 
 function costsWith({ volumes = listed(), budgets = listed(), pods = listed(), images = { status: 0, output: '' } }) {
   const results = [
-    [volumesQuery, volumes],
-    [budgetsQuery, budgets],
-    [podsQuery('w1'), pods],
-    [nodeImagesQuery, images],
+    [volumesQuery(barqueLayout), volumes],
+    [budgetsQuery(barqueLayout), budgets],
+    [podsQuery(barqueLayout, 'w1'), pods],
+    [nodeImagesQuery(barqueLayout), images],
   ] as const;
   return drainCosts(
-    'm1',
+    m1,
     [{ name: 'w1', hostname: 'w1' }],
     indexAnswers(results.map(([argv, result]) => [{ host: 'm1', argv }, result])),
     { now },
@@ -144,7 +146,7 @@ test('no node is drained before the workloads of the one before it are available
 });
 
 test('a cordoned node is named, unless an interrupted turn has cordoned it', () => {
-  const { warnings } = planned(reboot, rebooting, [cordonsQuery('m1'), 'a /\nb true/\nc true/true\n']);
+  const { warnings } = planned(reboot, rebooting, [cordonsQuery(m1), 'a /\nb true/\nc true/true\n']);
   expect(warnings).toMatchObject([{ code: 'node.stays-cordoned', params: { nodes: ['b'] } }]);
 });
 
@@ -154,7 +156,7 @@ describe('a pod that is not Ready before the run', () => {
   const output = line('audit-5d9c-aaaaa', 'ReplicaSet', 'audit-5d9c', '5d9c') + line('logs-bbbbb', 'DaemonSet', 'logs');
 
   test('is named, and neither it nor its successor is waited for; other pods are', () => {
-    const { warnings, steps } = planned(reboot, rebooting, [unreadyPodsQuery('m1'), output]);
+    const { warnings, steps } = planned(reboot, rebooting, [unreadyPodsQuery(m1), output]);
     const pods = ['kube-system/audit-5d9c-aaaaa (CrashLoopBackOff)', 'kube-system/logs-bbbbb (CrashLoopBackOff)'];
     expect(warnings).toMatchObject([{ code: 'cluster.unready-pods', params: { pods } }]);
     const later = [
@@ -182,7 +184,7 @@ describe('a pod that is not Ready before the run', () => {
 
 test('a reboot begins with the node that an interrupted turn has left cordoned', () => {
   const request = { operation: 'reboot', ordered: '20260301-120000' } as const;
-  const { steps } = planned(reboot, request, [cordonsQuery(cluster.first.name), `${w1} /\n${w2} true/true\n`]);
+  const { steps } = planned(reboot, request, [cordonsQuery(cluster.first), `${w1} /\n${w2} true/true\n`]);
   const drained = steps.flatMap(({ resources }) => resources).flatMap((one) => (one.kind === 'drained' ? [one.node] : []));
   expect(drained.slice(0, 2)).toEqual([w2, w1]);
 });

@@ -10,8 +10,8 @@ import {
 } from '../../cluster/eviction.ts';
 import { evictedAnnotation, evictedQuery } from '../../cluster/health/workloads.ts';
 import { imagesOnlyOn, nodeImagesIn, nodeImagesQuery } from '../../cluster/node-images.ts';
-import { layout } from '../../model/layout.ts';
 import type { KubeNode } from '../../model/observed.ts';
+import { type HostLayout, kubectl } from '../../model/host-layout.ts';
 import type { StepId } from '../../plan/plan.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import * as kinds from '../../plan/steps/leaving.ts';
@@ -26,6 +26,8 @@ import type { StepDraft } from './step.ts';
 import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 
 type DrainedNode = Pick<NamedNode, 'name' | 'hostname'>;
+/** The master that runs kubectl. */
+export type Master = Pick<NamedNode, 'name' | 'layout'>;
 
 /** How long the pods of one node may take to leave, in seconds. */
 export const drainSeconds = 600;
@@ -39,9 +41,14 @@ export const drainOf = (
 ): Drain | undefined =>
   skipDrain || record.nodes.length === 1 ? undefined : { losesPods: losePods, timeoutSeconds: drainSeconds };
 
-/** The input of `drainCosts`, from the master `host`. */
-export const drainQueries = (host: string, nodes: readonly DrainedNode[]): HostQuery[] =>
-  [volumesQuery, budgetsQuery, ...nodes.map(({ hostname }) => podsQuery(hostname)), nodeImagesQuery].map((argv) => ({
+/** The input of `drainCosts`, from a master. */
+export const drainQueries = ({ name: host, layout }: Master, nodes: readonly DrainedNode[]): HostQuery[] =>
+  [
+    volumesQuery(layout),
+    budgetsQuery(layout),
+    ...nodes.map(({ hostname }) => podsQuery(layout, hostname)),
+    nodeImagesQuery(layout),
+  ].map((argv) => ({
     host,
     argv,
   }));
@@ -59,16 +66,16 @@ export interface DrainOptions {
 
 /** What draining these nodes would lose or wait for. A query that failed is no proof that it loses nothing. */
 export function drainCosts(
-  master: string,
+  { name: master, layout }: Master,
   nodes: readonly DrainedNode[],
   answerTo: AnswerTo,
   { losePods = false, isOff = false, seconds = drainSeconds, now = Infinity }: DrainOptions,
 ): Pick<Intent, 'refused' | 'warnings'> {
   const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: master, argv });
-  const [volumes, budgets] = [answer(volumesQuery), answer(budgetsQuery)];
-  const nodeImages = nodeImagesIn(answer(nodeImagesQuery).output);
+  const [volumes, budgets] = [answer(volumesQuery(layout)), answer(budgetsQuery(layout))];
+  const nodeImages = nodeImagesIn(answer(nodeImagesQuery(layout)).output);
   const costs = nodes.flatMap(({ name: host, hostname }): Problem[] => {
-    const pods = answer(podsQuery(hostname)).output;
+    const pods = answer(podsQuery(layout, hostname)).output;
     const claims = claimsBoundTo(hostname, volumes.output);
     const eviction = isOff ? undefined : evictionOf(pods, budgets.output);
     const { bare = [], scratch = [], budgets: holding = [], overlapping = [] } = eviction ?? {};
@@ -88,7 +95,7 @@ export function drainCosts(
   });
   const ofPods = [
     ['poddisruptionbudgets', budgets] as const,
-    ...nodes.map(({ hostname }) => ['pods', answer(podsQuery(hostname))] as const),
+    ...nodes.map(({ hostname }) => ['pods', answer(podsQuery(layout, hostname))] as const),
   ];
   return {
     refused: [
@@ -110,10 +117,10 @@ export const notReadyNodes = (cluster: Pick<FoundCluster, 'observed'>, nodes: re
 };
 
 /** Prints the nodes that are cordoned, each with the value of the label of a turn. */
-export const cordonsQuery = (host: string): HostQuery => ({
+export const cordonsQuery = ({ name: host, layout }: Master): HostQuery => ({
   host,
   argv: [
-    ...[...kubectl, 'get', 'nodes', '-o'],
+    ...kubectl(layout, 'get', 'nodes', '-o'),
     `jsonpath={range .items[*]}{.metadata.name} {.spec.unschedulable}/{.metadata.labels.${cordonLabels.turn}}{"\\n"}{end}`,
   ],
 });
@@ -142,11 +149,11 @@ export const workloadsAvailable = ({ hostname }: DrainedNode, sharedWith?: reado
 });
 
 /** Removes what a drain has noted for `workloadsAvailable`. */
-export const workloadsForgotten = ({ name, hostname }: DrainedNode): CommandResource => ({
+export const workloadsForgotten = (layout: HostLayout, { name, hostname }: DrainedNode): CommandResource => ({
   kind: 'command',
   unit: `forget-evicted-${name}`,
-  argv: [...kubectl, 'annotate', 'node', hostname, `${evictedAnnotation}-`],
-  done: [...kubectl, ...evictedQuery(hostname)],
+  argv: kubectl(layout, 'annotate', 'node', hostname, `${evictedAnnotation}-`),
+  done: kubectl(layout, ...evictedQuery(hostname)),
   donePrints: 'value=',
   timeoutSeconds: 60,
   undo: 'none-needed',
@@ -172,7 +179,7 @@ export function drainsInTurn(
     };
     const waiting: StepDraft = {
       ...{ ...on, of, kind: kinds.awaitSharedWorkloads, needs: [stepId(kinds.drain, of)] },
-      resources: [workloadsAvailable(of, hostnames), workloadsForgotten(of)],
+      resources: [workloadsAvailable(of, hostnames), workloadsForgotten(on.node.layout, of)],
     };
     return hasNext ? [draining, waiting] : [draining];
   });
@@ -205,24 +212,23 @@ export const cordonLabels = { turn: 'barque-cordoned', maintenance: 'barque-main
 type CordonLabel = (typeof cordonLabels)[keyof typeof cordonLabels];
 
 /** Leaves a node that is cordoned already without the label. */
-export const cordoned = (node: DrainedNode, label: CordonLabel): CommandResource =>
-  nodePatched(node, 'cordon', { field: '.spec.unschedulable', wanted: 'true' }, [
+export const cordoned = (layout: HostLayout, node: DrainedNode, label: CordonLabel): CommandResource =>
+  nodePatched(layout, node, 'cordon', { field: '.spec.unschedulable', wanted: 'true' }, [
     { op: 'test', path: '/spec/unschedulable', value: null },
     { op: 'add', path: '/spec/unschedulable', value: true },
     { op: 'add', path: `/metadata/labels/${label}`, value: 'true' },
   ]);
 
 /** Leaves a node without the label cordoned. */
-export const uncordoned = (node: DrainedNode, label: CordonLabel): CommandResource =>
-  nodePatched(node, 'uncordon', { field: `.metadata.labels.${label}`, wanted: '' }, [
+export const uncordoned = (layout: HostLayout, node: DrainedNode, label: CordonLabel): CommandResource =>
+  nodePatched(layout, node, 'uncordon', { field: `.metadata.labels.${label}`, wanted: '' }, [
     { op: 'remove', path: `/metadata/labels/${label}` },
     { op: 'add', path: '/spec/unschedulable', value: false },
   ]);
 
-export const kubectl = [`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, '--request-timeout=10s'] as const;
-
 /** Applies a JSON patch to the Node object unless the field has the wanted value. */
 const nodePatched = (
+  layout: HostLayout,
   { name, hostname }: DrainedNode,
   verb: string,
   { field, wanted }: { readonly field: string; readonly wanted: string },
@@ -231,8 +237,8 @@ const nodePatched = (
   kind: 'command',
   // one master patches several nodes at once
   unit: `${verb}-${name}`,
-  argv: [...kubectl, 'patch', 'node', hostname, '--type=json', `--patch=${JSON.stringify(patch)}`],
-  done: [...kubectl, 'get', 'node', hostname, '-o', `jsonpath=value={${field}}`],
+  argv: kubectl(layout, 'patch', 'node', hostname, '--type=json', `--patch=${JSON.stringify(patch)}`),
+  done: kubectl(layout, 'get', 'node', hostname, '-o', `jsonpath=value={${field}}`),
   donePrints: `value=${wanted}`,
   timeoutSeconds: 60,
   undo: 'none-needed',

@@ -1,4 +1,3 @@
-import { layout } from '../../model/layout.ts';
 import { etcdctl, etcdctlAccess } from '../../cluster/health/etcd.ts';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -9,13 +8,14 @@ import { etcdClientPkiOf } from './etcd.ts';
 import { api, healthCheck, type RenewalSite } from './restart.ts';
 import { type RollingUpdate, rollingUpdate } from './rolling-update.ts';
 import type { StepDraft } from './step.ts';
+import type { HostLayout } from '../../model/host-layout.ts';
 
 /** The time limit for rewriting a database of this size in bytes, in seconds: a slow disk that does 5 MB a second. */
 export const rewritingSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
 
 /** etcdctl for a command whose time Barque limits; by itself it gives up after 5 s. */
-export const etcdctlWithLongTimeout = (pki: EtcdClientPki): string[] => [
-  `${layout.bin}/etcdctl`,
+export const etcdctlWithLongTimeout = (layout: HostLayout, pki: EtcdClientPki): string[] => [
+  layout.etcdctl,
   ...etcdctlAccess(pki),
   '--command-timeout=24h',
 ];
@@ -45,7 +45,10 @@ export const disarmStep = (site: RenewalSite, quota: number | undefined, needs: 
   node: site.first,
   needs,
   resources: [
-    healthCheck({ name: 'etcd-disarmed', pki: etcdClientPkiOf(site.spec), ...(quota !== undefined && { quota }) }, 60),
+    healthCheck(
+      { name: 'etcd-disarmed', pki: etcdClientPkiOf(site.spec, site.first.layout), ...(quota !== undefined && { quota }) },
+      60,
+    ),
     healthCheck({ name: 'api-servers-ready', servers: site.masters.map((node) => api(site, node)) }, 360),
   ],
 });
@@ -55,15 +58,15 @@ export const disarmStep = (site: RenewalSite, quota: number | undefined, needs: 
  * file. Does nothing to a healthy etcd.
  * @param size of the database, in bytes
  */
-export function nospaceCleared(pki: EtcdClientPki, members: number, size: number): Resource[] {
+export function nospaceCleared(layout: HostLayout, pki: EtcdClientPki, members: number, size: number): Resource[] {
   return [
     healthCheck({ name: 'etcd-quorum', members, pki, despiteNospace: true }, 120),
     healthCheck({ name: 'etcd-compacted', pki, onlyIfNospace: true }, rewritingSeconds(size)),
     {
       kind: 'command',
       unit: 'etcd-disarm',
-      argv: ['sh', '-c', '"$@" defrag --cluster && "$@" alarm disarm', 'sh', ...etcdctlWithLongTimeout(pki)],
-      done: [`${layout.bin}/etcdctl`, ...etcdctl(pki), 'endpoint', 'health'],
+      argv: ['sh', '-c', '"$@" defrag --cluster && "$@" alarm disarm', 'sh', ...etcdctlWithLongTimeout(layout, pki)],
+      done: [layout.etcdctl, ...etcdctl(pki), 'endpoint', 'health'],
       timeoutSeconds: members * rewritingSeconds(size),
       undo: 'none-needed',
     },

@@ -1,7 +1,8 @@
 import * as core from '../../plan/steps/core.ts';
 import { findBinary } from '../../bundle/find.ts';
 import { etcdProgram, etcdToolPrograms } from '../../catalog/programs.ts';
-import { layout } from '../../model/layout.ts';
+import type { EtcdFiles, HostLayout } from '../../model/host-layout.ts';
+import { barqueFiles, unitPath } from '../../model/layout.ts';
 import type { EtcdMemberResource } from '../../plan/resources/etcd-member.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
@@ -10,7 +11,7 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import { etcdOwnStatusQuery } from '../../cluster/health/etcd-leader.ts';
 import { isJoining, type Site, type SiteNode } from '../../cluster/site.ts';
-import { type EtcdFiles, etcdFiles } from '../../spec/etcd-files.ts';
+import { etcdFiles, etcdFilesOn } from '../../spec/etcd-files.ts';
 import { etcdEnvironment, etcdUnit, memberName } from '../../templates/etcd.ts';
 import { etcdMemberPki } from './certificates.ts';
 import { afterPrepare } from './prepare.ts';
@@ -37,7 +38,7 @@ export function etcd(site: Site): StepDraft[] {
       resources: [
         {
           kind: 'proof',
-          proof: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPkiOf(site.spec) },
+          proof: { name: 'etcd-quorum', members: site.masters.length, pki: etcdClientPkiOf(site.spec, site.first.layout) },
           timeoutSeconds: 60,
         },
       ],
@@ -48,7 +49,7 @@ export function etcd(site: Site): StepDraft[] {
 /** The step that starts an external member. */
 export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ServiceResource => ({
   kind: 'service',
-  unit: layout.etcdUnit,
+  unit: node.layout.etcdUnit,
   started: true,
   watch: etcdWatched(site, node),
   serves: etcdMemberServes(site, node),
@@ -61,54 +62,54 @@ export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode
  */
 const etcdMemberServes = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ReadinessProbe => ({
   // the read of `endpoint health`, which itself fails under an alarm
-  argv: [`${layout.bin}/etcdctl`, ...etcdctl(etcdClientPkiOf(spec)), 'get', 'health'],
+  argv: [node.layout.etcdctl, ...etcdctl(etcdClientPkiOf(spec, node.layout)), 'get', 'health'],
   restart: false,
   others: masters
     .filter((master) => master !== node)
-    .map(({ name, nodeAddress }) => ({ name, argv: peerAnswers(etcdFiles(spec), nodeAddress) })),
+    .map(({ name, nodeAddress }) => ({ name, argv: peerAnswers(node.layout, etcdFilesOn(spec, node.layout), nodeAddress) })),
   timeoutSeconds: 300,
 });
 
 /** A learner only answers questions about its own state, and only after it has reached the others. */
-export const etcdLearnerServes = ({ spec }: Pick<Site, 'spec'>): ReadinessProbe => ({
-  argv: [`${layout.bin}/etcdctl`, ...etcdOwnStatusQuery(etcdClientPkiOf(spec))],
+export const etcdLearnerServes = ({ spec }: Pick<Site, 'spec'>, { layout }: SiteNode): ReadinessProbe => ({
+  argv: [layout.etcdctl, ...etcdOwnStatusQuery(etcdClientPkiOf(spec, layout))],
   restart: false,
   timeoutSeconds: 300,
 });
 
 /** kubectl is the HTTP client that every node has. etcd offers HTTP/2 at this port but does not support it. */
-const peerAnswers = ({ ca, peer }: EtcdFiles, address: string): string[] => [
-  ...['env', 'DISABLE_HTTP2=true', `${layout.bin}/kubectl`, '--request-timeout=2s', '--server', `https://${address}:2380`],
+const peerAnswers = (layout: HostLayout, { ca, peer }: EtcdFiles, address: string): string[] => [
+  ...['env', 'DISABLE_HTTP2=true', layout.kubectl, '--request-timeout=2s', '--server', `https://${address}:2380`],
   ...['--certificate-authority', ca, '--client-certificate', peer.certificate, '--client-key', peer.key],
   ...['get', '--raw', '/version'],
 ];
 
 /** The settings that an external member reads when it starts. */
 const etcdWatched = (site: Pick<Site, 'spec'>, node: SiteNode): string[] => [
-  `${layout.bin}/${etcdProgram}`,
+  node.layout.etcd,
   ...etcdMemberPki(site, node).map((file) => file.path),
-  etcdFiles(site.spec).environment,
-  `${layout.units}/${layout.etcdUnit}`,
+  etcdFilesOn(site.spec, node.layout).environment,
+  unitPath(node.layout.etcdUnit),
 ];
 
 /** Where kubeadm has the files of a stacked member. */
-const stackedPki = `${layout.kubernetesPki}/etcd`;
+const stackedPki = (layout: HostLayout): string => `${layout.kubernetesPki}/etcd`;
 
 /** The files that etcdctl needs on a master, in either topology. */
-export function etcdClientPkiOf(spec: ClusterSpec): EtcdClientPki {
-  const { ca, client } = etcdFiles(spec);
+export function etcdClientPkiOf(spec: ClusterSpec, layout: HostLayout): EtcdClientPki {
+  const { ca, client } = etcdFilesOn(spec, layout);
   if (spec.etcd.topology === 'external') return { ca, ...client };
   return {
-    ca: `${stackedPki}/ca.crt`,
-    certificate: `${stackedPki}/healthcheck-client.crt`,
-    key: `${stackedPki}/healthcheck-client.key`,
+    ca: `${stackedPki(layout)}/ca.crt`,
+    certificate: `${stackedPki(layout)}/healthcheck-client.crt`,
+    key: `${stackedPki(layout)}/healthcheck-client.key`,
   };
 }
 
 /** The certificate and the key that a master's member serves its clients with. */
-export function etcdServerFilesOf(spec: ClusterSpec): EtcdFiles['server'] {
-  if (spec.etcd.topology === 'external') return etcdFiles(spec).server;
-  return { certificate: `${stackedPki}/server.crt`, key: `${stackedPki}/server.key` };
+export function etcdServerFilesOf(spec: ClusterSpec, layout: HostLayout): EtcdFiles['server'] {
+  if (spec.etcd.topology === 'external') return etcdFilesOn(spec, layout).server;
+  return { certificate: `${stackedPki(layout)}/server.crt`, key: `${stackedPki(layout)}/server.key` };
 }
 
 /** A separate step, so that no member occupies a connection while it waits for the quorum. etcdctl asks here. */
@@ -138,7 +139,7 @@ function membership(site: Site, node: SiteNode, before: SiteNode | undefined): S
     kind: 'etcd-member',
     member: memberName(node),
     wanted,
-    pki: etcdClientPkiOf(spec),
+    pki: etcdClientPkiOf(spec, first.layout),
     timeoutSeconds,
   });
   return [
@@ -172,7 +173,7 @@ function member(site: Site, node: SiteNode): StepDraft {
   const joins = isJoining(site, node);
   const pki = etcdMemberPki(site, node);
   const { directory } = etcdFiles(site.spec);
-  const unit = `${layout.units}/${layout.etcdUnit}`;
+  const unit = unitPath(node.layout.etcdUnit);
   return {
     phase: 'etcd',
     kind: core.etcd,
@@ -185,11 +186,11 @@ function member(site: Site, node: SiteNode): StepDraft {
       { kind: 'directory', path: node.storage.etcd, mode: 0o700 },
       // the following join removes it again
       ...((site.scope.kind === 'create' && !site.scope.founded) || (joins && !hasData(node))
-        ? [{ kind: 'file', path: layout.etcdFounding, mode: 0o600, content: `${site.cluster}\n` } as const]
+        ? [{ kind: 'file', path: barqueFiles.etcdFounding, mode: 0o600, content: `${site.cluster}\n` } as const]
         : []),
       etcdSettings(site, node),
       { kind: 'file', path: unit, mode: 0o644, content: etcdUnit(site, node) },
-      joins ? { ...etcdService(site, node), serves: etcdLearnerServes(site) } : etcdService(site, node),
+      joins ? { ...etcdService(site, node), serves: etcdLearnerServes(site, node) } : etcdService(site, node),
     ],
   };
 }

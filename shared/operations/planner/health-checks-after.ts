@@ -36,7 +36,13 @@ export function healthChecksAfter(
     done(healthCheckKinds.systemPodsReady, systemPodsReady({ spec, nodes, away }), 240),
     ...(away.some(({ master }) => master)
       ? []
-      : [done(healthCheckKinds.etcdHealth, { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, 60)]),
+      : [
+          done(
+            healthCheckKinds.etcdHealth,
+            { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec, first.layout) },
+            60,
+          ),
+        ]),
     ...(virtualAddress === undefined
       ? []
       : [

@@ -1,5 +1,4 @@
 import * as core from '../../plan/steps/core.ts';
-import { layout } from '../../model/layout.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { ReadinessProbe } from '../../plan/resources/service.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
@@ -9,6 +8,7 @@ import { systemOf, systems } from '../../catalog/systems/all.ts';
 import { type KubeletHost, kubeletPatch, kubeletPatchFile } from '../../templates/kubeadm.ts';
 import { resolverOf } from '../../templates/resolver.ts';
 import type { StepDraft } from './step.ts';
+import type { HostLayout } from '../../model/host-layout.ts';
 
 /** The kubelet's own defaults: https://kubernetes.io/docs/reference/config-api/kubelet-config.v1beta1/ */
 const healthz = { address: '127.0.0.1', port: 10248 };
@@ -17,7 +17,7 @@ const healthz = { address: '127.0.0.1', port: 10248 };
  * Checks the kubelet's health endpoint on its own host; undefined if the site's settings disable it. Only after the node has
  * joined: before that the kubelet has no configuration and cannot start. kubectl serves as HTTP client, since every node has it.
  */
-export function kubeletServing({ merge }: Pick<ClusterSpec, 'merge'>): ReadinessProbe | undefined {
+export function kubeletServing({ merge }: Pick<ClusterSpec, 'merge'>, layout: HostLayout): ReadinessProbe | undefined {
   const { healthzPort, healthzBindAddress } = merge.kubeadm.kubelet;
   const port = typeof healthzPort === 'number' ? healthzPort : healthz.port;
   if (port === 0) return undefined;
@@ -25,7 +25,7 @@ export function kubeletServing({ merge }: Pick<ClusterSpec, 'merge'>): Readiness
   const address = bound === '0.0.0.0' ? healthz.address : bound;
   return {
     argv: [
-      `${layout.bin}/kubectl`,
+      layout.kubectl,
       ...['--request-timeout=5s', '--token=none', '--server', `http://${address}:${port}`],
       ...['get', '--raw', '/healthz'],
     ],
@@ -54,7 +54,7 @@ export function kubeletFiles(spec: ClusterSpec, node: SiteNode): FileResource[] 
  */
 export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
   nodes.map((node) => {
-    const serves = kubeletServing(spec);
+    const serves = kubeletServing(spec, node.layout);
     return {
       phase: node.master ? 'control-plane' : 'workers',
       kind: core.kubelet,
@@ -62,7 +62,7 @@ export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
       needs: [stepId(node === first ? core.init : core.join, node)],
       resources: [
         // kubeadm started it, with settings that kubeadm chose
-        { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
+        { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
       ],
     };
   });

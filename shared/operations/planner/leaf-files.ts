@@ -1,9 +1,9 @@
-import { kubeletPki, type Leaf } from '../../cluster/certificates/leaves.ts';
+import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import { certificate, secret } from '../../model/content.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 
 /** The target of the kubelet's certificate link until it renews its certificate itself. */
-export const renewedClient = `${kubeletPki}/kubelet-client-renewed.pem`;
+export const renewedClient = (link: string): string => link.replace(/[^/]+$/, 'kubelet-client-renewed.pem');
 
 /** The files of a leaf certificate on its node. */
 export function filesOf({ names, on }: Leaf): FileResource[] {
@@ -20,6 +20,13 @@ export function filesOf({ names, on }: Leaf): FileResource[] {
       if (names.kubeconfig === undefined) throw new Error(`${names.certificate} has no kubeconfig`);
       return [{ kind: 'file', path: lies.path, mode: 0o600, content: [secret(names.kubeconfig)] }];
     case 'bundle':
-      return [{ kind: 'file', path: renewedClient, mode: 0o600, content: [certificate(names.certificate), secret(names.key)] }];
+      return [
+        {
+          kind: 'file',
+          path: renewedClient(lies.path),
+          mode: 0o600,
+          content: [certificate(names.certificate), secret(names.key)],
+        },
+      ];
   }
 }

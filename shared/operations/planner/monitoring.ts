@@ -3,8 +3,8 @@ import { problem } from '../../problems/problem.ts';
 import type { MonitorFields } from '../monitor-fields.ts';
 import type { FoundCluster } from '../operation.ts';
 import type { Monitoring, Probe } from '../run/availability.ts';
-import { kubectl } from './drain.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
+import { kubectl } from '../../model/host-layout.ts';
 
 const dns = 'kube-system/kube-dns';
 
@@ -12,7 +12,7 @@ const dns = 'kube-system/kube-dns';
 export const servicesQuery = ({ first }: Pick<FoundCluster, 'first'>): HostQuery => ({
   host: first.name,
   argv: [
-    ...[...kubectl, 'get', 'services', '--all-namespaces', '-o'],
+    ...kubectl(first.layout, 'get', 'services', '--all-namespaces', '-o'),
     'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.spec.clusterIP} {.spec.ports[?(@.protocol=="TCP")].port}{"\\n"}{end}',
   ],
 });

@@ -1,12 +1,10 @@
 import type { Leaf, LeafGroup } from '../../cluster/certificates/leaves.ts';
-import { layout } from '../../model/layout.ts';
 import type { HealthCheckResource } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { StaticPodsResource } from '../../plan/resources/static-pods.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
-import { etcdFiles } from '../../spec/etcd-files.ts';
 import { apiPort } from '../../spec/resolve.ts';
-import { etcdClientPkiOf, etcdService } from './etcd.ts';
+import { etcdClientPkiOf, etcdService, etcdServerFilesOf } from './etcd.ts';
 import { apiServerServes, etcdServes } from './serving.ts';
 
 /** What a restart is planned from. It installs nothing, so it needs no bundle. */
@@ -24,22 +22,15 @@ export const api = ({ spec }: RenewalSite, { nodeAddress }: SiteNode): string =>
 /** A component of the control plane, with the files that its pod reads at the start. */
 export type Pod = StaticPodsResource['pods'][number];
 
-const stackedDirectory = `${layout.kubernetesPki}/etcd`;
 /** The files that an etcd member in a static pod reads. */
-export const etcdPod: Pod = {
+export const etcdPod = ({ layout }: SiteNode): Pod => ({
   component: 'etcd',
-  watch: ['server', 'peer'].flatMap((name) => [`${stackedDirectory}/${name}.crt`, `${stackedDirectory}/${name}.key`]),
-};
-export const etcdServesNew = ({ spec }: RenewalSite): HealthCheckResource =>
-  healthCheck(
-    etcdServes(
-      etcdClientPkiOf(spec),
-      spec.etcd.topology === 'external' ? etcdFiles(spec).server.certificate : `${stackedDirectory}/server.crt`,
-    ),
-    60,
-  );
-export const etcdQuorum = ({ spec, masters }: RenewalSite, seconds: number): HealthCheckResource =>
-  healthCheck({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, seconds);
+  watch: ['server.crt', 'server.key', 'peer.crt', 'peer.key'].map((name) => `${layout.kubernetesPki}/etcd/${name}`),
+});
+export const etcdServesNew = ({ spec }: RenewalSite, { layout }: SiteNode): HealthCheckResource =>
+  healthCheck(etcdServes(layout, etcdClientPkiOf(spec, layout), etcdServerFilesOf(spec, layout).certificate), 60);
+export const etcdQuorum = ({ spec, masters }: RenewalSite, { layout }: SiteNode, seconds: number): HealthCheckResource =>
+  healthCheck({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec, layout) }, seconds);
 
 /** The turn of a master whose etcd member restarts with new certificates or flags, if there are any, before the other changes. */
 export function withEtcdRestart(
@@ -49,8 +40,8 @@ export function withEtcdRestart(
   changes: readonly Resource[],
 ): { readonly etcdChanges: readonly Resource[]; readonly changes: readonly Resource[] } {
   if (settings.length === 0) return { etcdChanges: [], changes };
-  const restart = site.spec.etcd.topology === 'external' ? etcdService(site, node) : staticPods(node, [etcdPod]);
-  return { etcdChanges: [...settings, restart], changes: [etcdServesNew(site), ...changes] };
+  const restart = site.spec.etcd.topology === 'external' ? etcdService(site, node) : staticPods(node, [etcdPod(node)]);
+  return { etcdChanges: [...settings, restart], changes: [etcdServesNew(site, node), ...changes] };
 }
 
 /** Whether the API server of a node uses any of these certificates. */
@@ -64,7 +55,7 @@ export const apiServerReady = (
   seconds = 120,
 ): HealthCheckResource[] => [
   healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, seconds),
-  ...(isServing(leaves, node) ? [healthCheck(apiServerServes(api(site, node)), 60)] : []),
+  ...(isServing(leaves, node) ? [healthCheck(apiServerServes(node.layout, api(site, node)), 60)] : []),
 ];
 
 export const staticPods = ({ hostname }: SiteNode, pods: StaticPodsResource['pods']): StaticPodsResource => ({

@@ -104,7 +104,10 @@ function turnSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, tur
   const { phase, kind, back, needs, drain, risk, gated, despiteNospace } = update;
   const { releasesVip, before, after, etcdChanges = [], changes = [], healthChecks = [] } = turn;
   const { aside } = endpointOf(site.spec.endpoint);
-  const pki = etcdClientPkiOf(site.spec);
+  // only masters have credentials for kubectl and etcdctl
+  const onMaster = { phase, node: node.master ? node : site.first, of: node };
+  const { layout } = onMaster.node;
+  const pki = etcdClientPkiOf(site.spec, layout);
   const others = site.masters.filter((master) => master !== node);
   const lenient = despiteNospace && { unlessNospace: pki };
   const ready = (masters: readonly SiteNode[], seconds = 120): Resource => ({
@@ -125,17 +128,15 @@ function turnSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, tur
   const returned = [
     ...(node.master ? [...(aside?.back ?? []), ready([node], after ? 360 : 120)] : []),
     ...(drain
-      ? [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), uncordoned(node, cordonLabels.turn)]
+      ? [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), uncordoned(layout, node, cordonLabels.turn)]
       : []),
     // after the uncordon: system pods may have no other node to run on
     ...healthChecks,
   ];
 
-  // only masters have credentials for kubectl
-  const onMaster = { phase, node: node.master ? node : site.first, of: node };
   const draining = drain &&
     evicts(turn) && [
-      cordoned(node, cordonLabels.turn),
+      cordoned(layout, node, cordonLabels.turn),
       { kind: 'drained', node: node.hostname, isOff: false, notesWorkloads: true, ...drain } as const,
     ];
   const steps: StepDraft[] = [
@@ -146,7 +147,7 @@ function turnSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, tur
     { ...onMaster, kind: back, resources: returned },
     // also without a drain now: an interrupted run may have made it
     ...(drain
-      ? [{ ...onMaster, kind: leaving.awaitWorkloads, resources: [workloadsAvailable(node), workloadsForgotten(node)] }]
+      ? [{ ...onMaster, kind: leaving.awaitWorkloads, resources: [workloadsAvailable(node), workloadsForgotten(layout, node)] }]
       : []),
   ];
   return steps.map((step, i) => {
@@ -161,7 +162,7 @@ export const uncordonAfterFailedDrain = (steps: readonly StepDraft[]): CleanupSt
     resources.flatMap((resource): CleanupStep[] => {
       if (resource.kind !== 'drained') return [];
       const drain = stepId(kind, of);
-      const resources = [uncordoned({ name: of.name, hostname: resource.node }, cordonLabels.turn)];
+      const resources = [uncordoned(node.layout, { name: of.name, hostname: resource.node }, cordonLabels.turn)];
       return [{ phase, kind: leaving.uncordon, node, of, after: drain, unless: drain, timeoutSeconds: 60, resources }];
     }),
   );

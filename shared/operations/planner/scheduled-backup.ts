@@ -16,7 +16,7 @@ export function scheduledBackup({ spec, masters, first }: Site): StepDraft[] {
   const { backup } = spec;
   if (backup === undefined) return [];
   const filesOf = ({ facts }: SiteNode) => [
-    { path: script, mode: 0o600, content: backupScript(backup, etcdClientPkiOf(spec)) },
+    { path: script, mode: 0o600, content: backupScript(backup, etcdClientPkiOf(spec, layout)) },
     { path: unitPath(service), mode: 0o644, content: backupService },
     { path: unitPath(timer), mode: 0o644, content: backupTimer(backup, systemOf(facts)) },
   ];

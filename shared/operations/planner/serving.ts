@@ -1,7 +1,6 @@
-import { kubeletPki } from '../../cluster/certificates/leaves.ts';
-import { layout } from '../../model/layout.ts';
 import type { EtcdClientPki, HealthCheck } from '../../plan/resources/health-check.ts';
 import { etcdctl } from '../../cluster/health/etcd.ts';
+import type { HostLayout } from '../../model/host-layout.ts';
 
 // Go accepts a certificate that is itself in the list of trusted ones. If a client trusts only one leaf certificate and no CA, a
 // successful connection proves that exactly this leaf is served (crypto/x509, Certificate.Verify), without openssl on the host.
@@ -9,13 +8,13 @@ import { etcdctl } from '../../cluster/health/etcd.ts';
 type Serves = Extract<HealthCheck, { name: 'serves' }>;
 
 /** The API server at a URL serves the certificate that is on its node. */
-export function apiServerServes(server: string): Serves {
+export function apiServerServes(layout: HostLayout, server: string): Serves {
   const certificate = `${layout.kubernetesPki}/apiserver.crt`;
   return {
     name: 'serves',
     certificate,
     query: [
-      `${layout.bin}/kubectl`,
+      layout.kubectl,
       ...['--kubeconfig', layout.adminConf, '--request-timeout=5s', '--server', server],
       ...['--certificate-authority', certificate, 'get', '--raw', '/readyz'],
     ],
@@ -23,23 +22,23 @@ export function apiServerServes(server: string): Serves {
 }
 
 /** This host's etcd member serves this certificate, and accepts the clients'. */
-export const etcdServes = (pki: EtcdClientPki, certificate: string): Serves => ({
+export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: string): Serves => ({
   name: 'serves',
   certificate,
-  query: [`${layout.bin}/etcdctl`, ...etcdctl({ ...pki, ca: certificate }), 'endpoint', 'health'],
+  query: [layout.etcdctl, ...etcdctl({ ...pki, ca: certificate }), 'endpoint', 'health'],
 });
 
 /**
  * The kubelet at an address serves the certificate that is on its node. The token is invalid on purpose: the kubelet refuses it,
  * but the TLS connection has shown the certificate. Without a token kubectl would ask for a user name.
  */
-export function kubeletServes(address: string): Serves {
-  const certificate = `${kubeletPki}/kubelet.crt`;
+export function kubeletServes(layout: HostLayout, address: string): Serves {
+  const certificate = `${layout.kubeletPki}/kubelet.crt`;
   return {
     name: 'serves',
     certificate,
     query: [
-      `${layout.bin}/kubectl`,
+      layout.kubectl,
       ...['--request-timeout=5s', '--token=none', '--server', `https://${address}:10250`],
       ...['--certificate-authority', certificate, 'get', '--raw', '/healthz'],
     ],

@@ -5,13 +5,17 @@ import type { UnreadyPod } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { FoundCluster } from '../operation.ts';
-import { kubectl } from './drain.ts';
 import type { StepDraft } from './step.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
+import type { Master } from './drain.ts';
+import { kubectl } from '../../model/host-layout.ts';
 
 // What was broken before a run does not stop it, and is named.
 
-export const unreadyPodsQuery = (host: string): HostQuery => ({ host, argv: [...kubectl, ...workloadPodsQuery] });
+export const unreadyPodsQuery = ({ name: host, layout }: Master): HostQuery => ({
+  host,
+  argv: kubectl(layout, ...workloadPodsQuery),
+});
 
 export interface UnreadyPods {
   readonly warnings: readonly Problem[];
@@ -28,7 +32,7 @@ export function unreadyPods(
   answerTo: AnswerTo,
   isResumed: boolean,
 ): UnreadyPods {
-  const answer = answerTo(unreadyPodsQuery(first.name));
+  const answer = answerTo(unreadyPodsQuery(first));
   const { namespaces, watching = [] } = networkOf(spec.network.plugin);
   const isNetwork = ({ namespace, owner }: WorkloadPod): boolean =>
     namespaces.includes(namespace) ||

@@ -9,12 +9,12 @@ import type { StepKind } from '../../plan/step-kind.ts';
 import { type CertificatePlace, type HealthCheck, healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Site } from '../../cluster/site.ts';
 import { etcdClientPkiOf } from './etcd.ts';
-import { layout } from '../../model/layout.ts';
 import { archOf, imageOf } from '../../bundle/resources.ts';
 import { placeOf } from './place.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 import { reconcileEndpointHosts, verifyEndpointHosts } from './endpoint-hosts.ts';
+import { barqueFiles } from '../../model/layout.ts';
 
 /**
  * The workloads that Barque has put into kube-system. The site's own may be broken for reasons that no run mends.
@@ -89,7 +89,12 @@ export function verify(site: Site): StepDraft[] {
       ...idsOf(network(site)),
     ]),
     prove(healthChecks.systemPodsReady, systemPodsReady(site), ready),
-    prove(healthChecks.etcdHealth, { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec) }, ready, 60),
+    prove(
+      healthChecks.etcdHealth,
+      { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec, first.layout) },
+      ready,
+      60,
+    ),
     ...(virtualAddress === undefined
       ? []
       : [
@@ -127,7 +132,7 @@ export function verify(site: Site): StepDraft[] {
         },
         ...(spreadsDns ? [{ kind: 'proof', proof: { name: 'dns-settled' }, timeoutSeconds: 120 } as const] : []),
         // this test runs pods, so it runs once for the same nodes; this file records that it passed
-        { kind: 'file', path: `${layout.state}/proven`, mode: 0o600, content: nodes.map((n) => `${n.hostname}\n`).join('') },
+        { kind: 'file', path: `${barqueFiles.state}/proven`, mode: 0o600, content: nodes.map((n) => `${n.hostname}\n`).join('') },
       ],
     },
   ];

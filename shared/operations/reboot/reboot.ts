@@ -1,5 +1,4 @@
 import type { SiteNode } from '../../cluster/site.ts';
-import { layout } from '../../model/layout.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -25,11 +24,12 @@ import type { RebootRequest } from './request.ts';
 import * as kinds from './steps.ts';
 import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
 import type { HostQuery } from '../queries.ts';
+import { barqueFiles } from '../../model/layout.ts';
 
 /** What was done to a host for a request: it survives the reboot. */
-const progress = `${layout.state}/reboot`;
+const progress = `${barqueFiles.state}/reboot`;
 /** Exists from the request of a reboot until the host has booted, because /run is in memory. */
-const pending = `${layout.run}/reboot-pending`;
+const pending = `${barqueFiles.run}/reboot-pending`;
 /** An operating system's update over a slow line. */
 const commandSeconds = 3600;
 
@@ -49,19 +49,19 @@ export const reboot: Planner<RebootRequest> = {
   mayBecome: () => true,
   queries: (cluster, request) => [
     servicesQuery(cluster),
-    cordonsQuery(cluster.first.name),
-    unreadyPodsQuery(cluster.first.name),
+    cordonsQuery(cluster.first),
+    unreadyPodsQuery(cluster.first),
     ...chosen(cluster, request).flatMap((node) => [requestedQuery(node, request), pendingQuery(node)]),
-    ...drainQueries(cluster.first.name, chosen(cluster, request)),
+    ...drainQueries(cluster.first, chosen(cluster, request)),
   ],
   plan: (cluster, request, answerTo) => {
-    const cordons = answerTo(cordonsQuery(cluster.first.name));
+    const cordons = answerTo(cordonsQuery(cluster.first));
     const nodes = chosen(cluster, request);
     const requested = nodes.filter((node) => answerTo(requestedQuery(node, request)).status === 0);
     const done = requested.filter((node) => answerTo(pendingQuery(node)).status === 1);
     const drain = drainOf(cluster, request);
     const costs = drain
-      ? drainCosts(cluster.first.name, nodes, answerTo, { ...request, now: cluster.observed.at })
+      ? drainCosts(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
       : { refused: [], warnings: [] };
     const open = [...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter((node) => !done.includes(node));
     const inTurn = [...done, ...unfinishedFirst(open, (node) => node, cordons)];
@@ -114,7 +114,7 @@ function unavailable({ away, masters }: FoundCluster, request: RebootRequest): P
 function turnOf(cluster: FoundCluster, node: SiteNode, { ordered, command }: RebootRequest, isDone: boolean): NodeTurn {
   const healthChecks = [
     healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
-    ...(node.master ? [etcdQuorum(cluster, 240)] : []),
+    ...(node.master ? [etcdQuorum(cluster, node, 240)] : []),
     nodePodsReady(cluster, node),
   ];
   if (isDone) return { releasesVip: false, healthChecks };

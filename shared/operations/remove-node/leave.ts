@@ -27,10 +27,7 @@ export const leave: Planner<LeaveRequest> = {
   alsoOn: ({ nodes }) => nodes,
   nodesMayBeGone: true,
   needsEndpointHosts: true,
-  queries: (cluster, request) => [
-    ...drainQueries(cluster.first.name, leavingOf(cluster, request)),
-    unreadyPodsQuery(cluster.first.name),
-  ],
+  queries: (cluster, request) => [...drainQueries(cluster.first, leavingOf(cluster, request)), unreadyPodsQuery(cluster.first)],
   plan: (cluster, request, answerTo) => {
     const nodes = leavingOf(cluster, request);
     const masters = nodes.filter(({ master }) => master);
@@ -40,7 +37,7 @@ export const leave: Planner<LeaveRequest> = {
       : cluster.gone;
     const site = staying && { ...staying, gone };
     const options = { losePods: request.losePods, isOff: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
-    const costs = drainCosts(cluster.first.name, nodes, answerTo, options);
+    const costs = drainCosts(cluster.first, nodes, answerTo, options);
     const unready = unreadyPods(cluster, answerTo, false);
     const refused = [
       ...unfit(cluster, request),
@@ -150,9 +147,9 @@ const removal = ({ first, spec }: Site, of: NamedNode, needs: readonly StepId[])
   needs,
   risk: 'irreversible',
   resources: [
-    nodeRemoved(of.hostname, `remove-${of.name}`),
+    nodeRemoved(first.layout, of.hostname, `remove-${of.name}`),
     ...['kube-system', ...networkOf(spec.network.plugin).namespaces].map((namespace, at) =>
-      podsRemoved(of.hostname, namespace, `remove-pods-${at}-${of.name}`),
+      podsRemoved(first.layout, of.hostname, namespace, `remove-pods-${at}-${of.name}`),
     ),
   ],
 });

@@ -13,6 +13,7 @@ import { stepId } from '../../plan/step-draft.ts';
 import { memberName } from '../../templates/etcd.ts';
 import type { FoundCluster } from '../operation.ts';
 import type { LeaveRequest } from './request.ts';
+import { layout } from '../../model/layout.ts';
 
 /** Refuses a removal after which too few masters would remain for a majority. */
 export function lostQuorum({ record, observed }: FoundCluster, { nodes }: LeaveRequest): Problem[] {
@@ -53,7 +54,7 @@ export function masterSteps(
   host: SiteNode | undefined,
   needs: readonly StepId[],
 ): StepDraft[] {
-  const pki = etcdClientPkiOf(site.spec);
+  const pki = etcdClientPkiOf(site.spec, layout);
   const step = { phase: 'leave', of } as const;
   const { aside } = endpointOf(site.spec.endpoint);
   // after an interrupted run, a cleaned master has no leadership to give away

@@ -22,8 +22,8 @@ export function allAtOnceStep(site: RenewalSite, node: SiteNode, leaves: readonl
   const groups = ['etcd', 'apiserver', 'front-proxy', 'kubeconfigs'] as const;
   const isStacked = spec.etcd.topology === 'stacked';
   const hasEtcd = of(leaves, node, 'etcd').length > 0;
-  const etcdReady = [etcdQuorum(site, 300), etcdServesNew(site)];
-  const pods = [...(hasEtcd && isStacked ? [etcdPod] : []), ...controlPlanePods(site, node, leaves)];
+  const etcdReady = [etcdQuorum(site, node, 300), etcdServesNew(site, node)];
+  const pods = [...(hasEtcd && isStacked ? [etcdPod(node)] : []), ...controlPlanePods(site, node, leaves)];
   return {
     phase: 'certificates',
     kind: renewal.renew,

@@ -1,26 +1,25 @@
 import * as renewal from '../../plan/steps/renewal.ts';
 import { kubeletClient, type Leaf } from '../../cluster/certificates/leaves.ts';
 import { registryOf } from '../../components/chosen.ts';
-import { layout } from '../../model/layout.ts';
 import type { StepId } from '../../plan/plan.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { etcdFiles } from '../../spec/etcd-files.ts';
 import { kubeletServing } from '../planner/kubelet.ts';
 import { filesOf, renewedClient } from '../planner/leaf-files.ts';
 import type { StepDraft } from '../planner/step.ts';
 import { kubeletServes } from '../planner/serving.ts';
 import { type RenewalSite, of, healthCheck, api, type Pod, isServing, apiServerReady, staticPods } from '../planner/restart.ts';
+import { etcdFilesOn } from '../../spec/etcd-files.ts';
 
 export const controlPlaneLeaves = (leaves: readonly Leaf[], node: SiteNode) =>
   of(leaves, node, 'etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry');
 
 /** The components that serve with the API server's certificates or use the kubeconfigs. */
 export function controlPlanePods({ spec }: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): Pod[] {
-  const { kubernetesPki } = layout;
+  const { kubernetesPki, controllerManagerConf, schedulerConf } = node.layout;
   const kubeconfigs = of(leaves, node, 'kubeconfigs').length > 0;
   const pair = (path: string) => [`${path}.crt`, `${path}.key`];
-  const { client } = etcdFiles(spec);
+  const { client } = etcdFilesOn(spec, node.layout);
   const etcdClient =
     spec.etcd.topology === 'external' ? [client.certificate, client.key] : pair(`${kubernetesPki}/apiserver-etcd-client`);
   const read = ['apiserver', 'apiserver-kubelet-client', 'front-proxy-client'].map((name) => `${kubernetesPki}/${name}`);
@@ -28,10 +27,10 @@ export function controlPlanePods({ spec }: RenewalSite, node: SiteNode, leaves: 
     // it reloads most certificates itself, but not for open connections and not for its requests to itself
     ...(isServing(leaves, node) ? [{ component: 'kube-apiserver', watch: [...read.flatMap(pair), ...etcdClient] }] : []),
     ...(kubeconfigs
-      ? ['controller-manager', 'scheduler'].map((name) => ({
-          component: `kube-${name}`,
-          watch: [`/etc/kubernetes/${name}.conf`],
-        }))
+      ? [
+          { component: 'kube-controller-manager', watch: [controllerManagerConf] },
+          { component: 'kube-scheduler', watch: [schedulerConf] },
+        ]
       : []),
   ];
 }
@@ -54,18 +53,19 @@ export function registryResources({ spec }: RenewalSite, node: SiteNode, leaves:
 export function kubeletResources({ spec }: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): Resource[] {
   const files = of(leaves, node, 'kubelet').flatMap(filesOf);
   if (files.length === 0) return [];
-  const serves = kubeletServing(spec);
+  const serves = kubeletServing(spec, node.layout);
+  const client = kubeletClient(node.layout);
   return [
     ...files,
-    { kind: 'link', path: kubeletClient, to: renewedClient, unlessPresent: false },
+    { kind: 'link', path: client, to: renewedClient(client), unlessPresent: false },
     {
       kind: 'service',
-      unit: layout.kubeletUnit,
+      unit: node.layout.kubeletUnit,
       started: true,
       watch: files.map((file) => file.path),
       ...(serves && { serves }),
     },
-    ...(servesKept(spec) ? [healthCheck(kubeletServes(node.nodeAddress), 60)] : []),
+    ...(servesKept(spec) ? [healthCheck(kubeletServes(node.layout, node.nodeAddress), 60)] : []),
   ];
 }
 

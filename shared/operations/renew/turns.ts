@@ -1,6 +1,7 @@
 import type { Leaf, LeafCluster, LeafGroup } from '../../cluster/certificates/leaves.ts';
-import { layout } from '../../model/layout.ts';
 import { type Renewal, renewedLeaves } from './renew.ts';
+import type { HostLayout } from '../../model/host-layout.ts';
+import { barqueFiles } from '../../model/layout.ts';
 
 /** Hosts on which a renewal does the same. */
 export interface Turn {
@@ -13,13 +14,13 @@ export interface Turn {
 }
 
 /** The services that use the certificates of each group, and restart with them. */
-const readers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec']) => readonly string[]>> = {
-  etcd: ({ etcd }) => [etcd.topology === 'external' ? layout.etcdUnit : 'etcd', 'kube-apiserver'],
+const readers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec'], layout: HostLayout) => readonly string[]>> = {
+  etcd: ({ etcd }, layout) => [etcd.topology === 'external' ? layout.etcdUnit : 'etcd', 'kube-apiserver'],
   apiserver: () => ['kube-apiserver'],
   'front-proxy': () => ['kube-apiserver'],
   kubeconfigs: () => ['kube-controller-manager', 'kube-scheduler'],
-  registry: () => [layout.registryUnit],
-  kubelet: () => [layout.kubeletUnit],
+  registry: () => [barqueFiles.registryUnit],
+  kubelet: (_, layout) => [layout.kubeletUnit],
 };
 const order = ['etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry', 'kubelet'] as const;
 
@@ -32,7 +33,8 @@ export function renewalOutline(cluster: LeafCluster, renewal: Renewal): Turn[] {
   for (const host of [...hosts, undefined]) {
     const own = leaves.filter(({ on }) => on?.host === host);
     if (own.length === 0) continue;
-    const restarts = host === undefined ? [] : restartsFor(cluster, own);
+    const node = cluster.nodes.find(({ name }) => name === host);
+    const restarts = node === undefined ? [] : restartsFor(cluster, node.layout, own);
     const key = `${own.length} ${restarts.join()}${host === undefined ? ' own' : ''}`;
     const before = turns.get(key)?.hosts ?? [];
     turns.set(key, { hosts: host === undefined ? [] : [...before, host], certificates: own.length, restarts });
@@ -40,7 +42,7 @@ export function renewalOutline(cluster: LeafCluster, renewal: Renewal): Turn[] {
   return [...turns.values()];
 }
 
-function restartsFor({ spec }: LeafCluster, leaves: readonly Leaf[]): string[] {
+function restartsFor({ spec }: LeafCluster, layout: HostLayout, leaves: readonly Leaf[]): string[] {
   const groups = order.filter((group) => leaves.some((leaf) => leaf.group === group));
-  return [...new Set(groups.flatMap((group) => readers[group](spec)))];
+  return [...new Set(groups.flatMap((group) => readers[group](spec, layout)))];
 }

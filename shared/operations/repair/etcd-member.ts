@@ -28,11 +28,11 @@ export const joining = (settings: string, members: string): string =>
 
 /** Keeps the kubelet from starting a stacked member. Without its data it would found another cluster. */
 export const memberHeldBack = ({ spec }: Patient): Resource[] =>
-  spec.etcd.topology === 'stacked' ? [{ kind: 'moved', from: etcdSettingsPath(spec), to: markers.repair }] : [];
+  spec.etcd.topology === 'stacked' ? [{ kind: 'moved', from: etcdSettingsPath(spec, layout), to: markers.repair }] : [];
 
 /** The member's settings for its new start; undefined if they are lost, and only the bundle has them. */
 function settingsOf({ site, source }: Repairing, patient: Patient): readonly Resource[] | undefined {
-  const path = etcdSettingsPath(site.spec);
+  const path = etcdSettingsPath(site.spec, layout);
   const members = initialCluster(site.masters.map(memberName));
   const present = etcdSettingsOn(patient);
   const mode = patient.seen.files.get(path)?.mode ?? 0o600;
@@ -55,7 +55,7 @@ function settingsOf({ site, source }: Repairing, patient: Patient): readonly Res
 export function rebuiltMember(repairing: Repairing, patient: Patient, how: EtcdDamage, donor: SiteNode): StepDraft[] | undefined {
   const { site, ordered } = repairing;
   const { node, spec, components } = patient;
-  const [pki, member] = [etcdClientPkiOf(spec), memberName(node)];
+  const [pki, member] = [etcdClientPkiOf(spec, layout), memberName(node)];
   const change = (wanted: EtcdMemberResource['wanted'], timeoutSeconds: number): Resource => ({
     kind: 'etcd-member',
     member,
@@ -69,7 +69,7 @@ export function rebuiltMember(repairing: Repairing, patient: Patient, how: EtcdD
   ] as const;
   const notFounding: Resource = { kind: 'absent', path: layout.etcdFounding };
   const promoted: StepDraft = { ...there, kind: kinds.promoteMember, resources: [change('voter', 3600)] };
-  const path = etcdSettingsPath(spec);
+  const path = etcdSettingsPath(spec, layout);
   // their caches have another cluster's objects
   const outdated =
     how === 'diverged'
@@ -99,7 +99,7 @@ export function rebuiltMember(repairing: Repairing, patient: Patient, how: EtcdD
   const starting: Resource[] = isExternal
     ? [
         { kind: 'file', path: layout.etcdFounding, mode: 0o600, content: `${site.cluster}\n` },
-        { ...etcdService(site, node), serves: etcdLearnerServes(site) },
+        { ...etcdService(site, node), serves: etcdLearnerServes(site, node) },
       ]
     : [
         ...restarted(repairing, layout.kubeletUnit, 'learner'),

@@ -3,8 +3,9 @@ import { endpointOf } from '../../components/chosen.ts';
 import type { Components } from '../../health/control-plane.ts';
 import type { Fix } from '../../health/diagnosis.ts';
 import type { ExaminedNode } from '../../health/inspection.ts';
-import { etcdUser, manifestPath } from '../../health/tracked.ts';
+import { etcdUser } from '../../health/tracked.ts';
 import { layout, unitPath } from '../../model/layout.ts';
+import { manifestPath } from '../../model/host-layout.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { ServiceResource } from '../../plan/resources/service.ts';
@@ -38,7 +39,7 @@ function interruptedBy(fix: Fix): string | undefined {
 export function costOf({ spec, node, components }: Patient, fix: Fix): 'etcd' | 'api' | undefined {
   const user = interruptedBy(fix);
   if (user === undefined || !node.master) return undefined;
-  if (user === etcdUser(spec)) return components.get('etcd') === 'no' ? undefined : 'etcd';
+  if (user === etcdUser(spec, layout)) return components.get('etcd') === 'no' ? undefined : 'etcd';
   const isOfApi = user === 'kube-apiserver' || endpointOf(spec.endpoint).pods?.some(({ name }) => name === user) === true;
   return isOfApi && components.get(user) !== 'no' ? 'api' : undefined;
 }
@@ -64,7 +65,7 @@ export function apiServerEnded(repairing: Repairing, node: SiteNode, part: strin
 }
 
 function started({ spec }: Site, unit: string): ServiceResource {
-  const serves = unit === layout.kubeletUnit ? kubeletServing(spec) : undefined;
+  const serves = unit === layout.kubeletUnit ? kubeletServing(spec, layout) : undefined;
   return { kind: 'service', unit, started: true, watch: [], ...(serves && { serves }) };
 }
 
@@ -83,7 +84,8 @@ export function fixedOn(repairing: Repairing, patient: Patient, fixes: readonly 
   const files = fixes.filter((fix) => fix.kind === 'file').toSorted((a, b) => isManifest(a.file.path) - isManifest(b.file.path));
   const ofUser = (user: string) => files.filter(({ file }) => file.user === user);
   const has = (kind: 'start' | 'enable', unit: string): boolean => fixes.some((fix) => fix.kind === kind && fix.unit === unit);
-  const isDown = (pod: string): boolean => components.get(pod) === 'no' && (seen.files.get(manifestPath(pod))?.size ?? 0) > 0;
+  const isDown = (pod: string): boolean =>
+    components.get(pod) === 'no' && (seen.files.get(manifestPath(layout, pod))?.size ?? 0) > 0;
   // a new kubelet has no back-off of up to five minutes, and does not remember a second manifest of a pod
   const isKubeletStale =
     tracked.staticPods.some((pod) => isDown(pod) && ofUser(pod).length > 0) || fixes.some(({ kind }) => kind === 'manifest-copy');

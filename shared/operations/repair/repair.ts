@@ -18,6 +18,7 @@ import { costOf, fixedOn, memberStarted, type Patient, reconnected, type Repairi
 import { sourceFor, workDirectory } from './sources.ts';
 import * as kinds from './steps.ts';
 import { clusterHealthy } from '../../plan/steps/health-checks.ts';
+import { layout } from '../../model/layout.ts';
 
 export interface RepairOptions extends Pick<RepairRequest, 'nodes' | 'discardEdits'>, Pick<Repairing, 'ordered'> {
   /** Whether the site's bundle has the running version of Kubernetes. */
@@ -109,7 +110,7 @@ export function planRepair(found: Site, health: Evidence & Assessment, options: 
   });
 
   const isOfEtcd = (fix: Fix): boolean =>
-    (fix.kind === 'file' ? fix.file.user : fix.kind === 'start' && fix.unit) === etcdUser(site.spec);
+    (fix.kind === 'file' ? fix.file.user : fix.kind === 'start' && fix.unit) === etcdUser(site.spec, layout);
   const isEtcdBack = cases.some(({ patient, fixes }) => patient.components.get('etcd') === 'no' && fixes.some(isOfEtcd));
   const reconnecting = patients
     .filter(({ node: { name }, components }) => isEtcdBack && components.get('kube-apiserver') === 'no' && !isDamaged(name))
@@ -130,7 +131,7 @@ export function planRepair(found: Site, health: Evidence & Assessment, options: 
   const rebuilding = members.slice(0, 1).flatMap(({ patient, how }) => {
     const { node } = patient;
     const steps = donor && rebuiltMember(repairing, patient, how, donor.node);
-    if (steps === undefined) needsBundle([etcdSettingsPath(site.spec)], node.name);
+    if (steps === undefined) needsBundle([etcdSettingsPath(site.spec, layout)], node.name);
     else if (how !== 'learner')
       warnings.push(problem('repair.keeps-etcd-data', { path: keptData(node, ordered) }, { host: node.name }));
     return steps ?? [];
@@ -226,7 +227,7 @@ function restoreStep(
   ofImages: readonly StepDraft[],
 ): StepDraft[] {
   const { node, spec, components } = patient;
-  const isOfMember = (fix: Fix): boolean => fix.kind === 'file' && fix.file.path === etcdSettingsPath(spec);
+  const isOfMember = (fix: Fix): boolean => fix.kind === 'file' && fix.file.path === etcdSettingsPath(spec, layout);
   const own = fixes.filter(
     (fix) =>
       costOf(patient, fix) === undefined && !(isDamaged && isOfMember(fix)) && !(fix.kind === 'file' && fix.file.kind === 'cni'),

@@ -1,15 +1,16 @@
-import { kubeletClient, kubeletPki, type Leaf } from '../../cluster/certificates/leaves.ts';
+import { kubeletClient, type Leaf } from '../../cluster/certificates/leaves.ts';
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { runtimeOf } from '../../components/chosen.ts';
 import { entriesOf } from '../../health/drift.ts';
 import type { ExaminedNode } from '../../health/inspection.ts';
-import { kubeletConf, manifestPath, type TrackedFile } from '../../health/tracked.ts';
+import type { TrackedFile } from '../../health/tracked.ts';
 import { certificate } from '../../model/content.ts';
 import { layout } from '../../model/layout.ts';
 import { isObject, type JsonObject, merge } from '../../model/merge.ts';
 import { kubernetesAnchor, pkiNames } from '../../model/pki-names.ts';
 import { yaml } from '../../model/text/yaml.ts';
+import { manifestPath } from '../../model/host-layout.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
@@ -66,7 +67,7 @@ export function sourceFor(site: Site, hasBundle: boolean, isSettled: boolean): S
 
 const leafResources = (leaf: Leaf, path: string): Resource[] => [
   ...filesOf(leaf),
-  ...(path === kubeletClient ? [{ kind: 'link', path, to: renewedClient, unlessPresent: false } as const] : []),
+  ...(path === kubeletClient(layout) ? [{ kind: 'link', path, to: renewedClient(path), unlessPresent: false } as const] : []),
 ];
 
 /** The files and programs of a deployment, by host and path. */
@@ -101,8 +102,8 @@ function madeByKubeadm(site: Site, node: SiteNode, path: string): Resource[] | u
   const { spec } = site;
   const socket = `unix://${runtimeOf(spec.runtime).socket}`;
   switch (path) {
-    case kubeletConf:
-      return [file(path, kubeletKubeconfig(spec, node, kubeletPki), 0o600)];
+    case layout.kubeletConf:
+      return [file(path, kubeletKubeconfig(spec, node, layout.kubeletPki), 0o600)];
     case layout.kubeletConfig:
       return [
         file(
@@ -118,10 +119,10 @@ function madeByKubeadm(site: Site, node: SiteNode, path: string): Resource[] | u
       const name = spec.certificates.parent && !node.master ? kubernetesAnchor : pkiNames.kubernetesAuthority.certificate;
       return [file(path, [certificate(name)])];
     }
-    case manifestPath('etcd'):
+    case manifestPath(layout, 'etcd'):
       return manifestWritten('etcd', ['etcd', 'local'], stackedEtcdDocuments(site, node).content);
   }
-  const pod = controlPlanePods.find((one) => manifestPath(one) === path);
+  const pod = controlPlanePods.find((one) => manifestPath(layout, one) === path);
   return pod && manifestWritten(pod, ['control-plane', pod.replace('kube-', '')], controlPlaneDocuments(site, node));
 }
 
@@ -151,7 +152,7 @@ function manifestWritten(pod: string, phase: readonly string[], documents: FileR
       kind: 'command',
       unit: `repair-${pod}`,
       argv: [`${layout.bin}/kubeadm`, 'init', 'phase', ...phase, '--config', config],
-      done: ['test', '-s', manifestPath(pod)],
+      done: ['test', '-s', manifestPath(layout, pod)],
       timeoutSeconds: 60,
       undo: 'none-needed',
     },

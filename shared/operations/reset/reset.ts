@@ -11,6 +11,7 @@ import type { StepDraft } from '../planner/step.ts';
 import type { ResetRequest } from './request.ts';
 import { unreachedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import { resetEndpointHosts } from '../planner/endpoint-hosts.ts';
+import { layout } from '../../model/layout.ts';
 
 /** Undoes everything that Barque changed, on all hosts at the same time. No pods are moved to other nodes first. */
 export const reset: Planner<ResetRequest> = {
@@ -49,7 +50,7 @@ function unregistered(cluster: FoundCluster, node: SiteNode): StepDraft[] {
   const isRecorded = record.nodes.some(({ name, hostname }) => name === node.name || hostname === node.hostname);
   const isRegistered = kubeNodesOf(cluster).some(({ name, address }) => name === node.hostname && address === node.nodeAddress);
   if (isRecorded || !isRegistered || first === node) return [];
-  const resources = [nodeRemoved(node.hostname, `remove-${node.name}`)];
+  const resources = [nodeRemoved(layout, node.hostname, `remove-${node.name}`)];
   return [{ phase: 'leave', kind: removeNode, node: first, of: node, needs: [stepId(clean, node)], resources }];
 }
 

@@ -2,8 +2,8 @@ import { compareVersions, minorOf, versionIn } from '../../catalog/upgrade-path.
 import { controlPlanePods, controlPlaneQuery, controlPlaneVersionsIn } from '../../cluster/control-plane-versions.ts';
 import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
 import { ownKey } from '../../components/hardening/strict/encryption.ts';
-import { layout } from '../../model/layout.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
+import type { HostLayout } from '../../model/host-layout.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
 import { encryptionOf, encrypts } from '../planner/hardening.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
@@ -17,8 +17,8 @@ import type { AnswerTo, HostQueryResult } from '../queries.ts';
 // What a restore must not do: split the cluster, or bring back data that its API servers or its etcd cannot read.
 
 /** Asks the etcd member of another master whether it runs. */
-export const memberQuery = (spec: ClusterSpec, { nodeAddress }: NodeIdentity): string[] => [
-  ...[`${layout.bin}/etcdctl`, ...etcdctl(etcdClientPkiOf(spec), `https://${nodeAddress}:2379`)],
+export const memberQuery = (layout: HostLayout, spec: ClusterSpec, { nodeAddress }: NodeIdentity): string[] => [
+  ...[layout.etcdctl, ...etcdctl(etcdClientPkiOf(spec, layout), `https://${nodeAddress}:2379`)],
   ...['endpoint', 'status', '-w', 'json'],
 ];
 
@@ -74,7 +74,10 @@ export function unreadableSecrets({ record, secretsKey }: FoundCluster, from: Ba
 }
 
 /** Prints the images of a master's control plane, also while an unfinished restore has it stopped. */
-export const versionsQuery: readonly string[] = [...controlPlaneQuery, ...controlPlanePods.map(stoppedManifestOf)];
+export const versionsQuery = (layout: HostLayout): string[] => [
+  ...controlPlaneQuery(layout),
+  ...controlPlanePods.map(stoppedManifestOf),
+];
 
 /** Compares the versions of a backup with those that run: a restore replaces data, and no program. */
 export function otherVersions(
@@ -83,7 +86,7 @@ export function otherVersions(
   answerTo: AnswerTo,
 ): Pick<Intent, 'refused' | 'warnings'> {
   const recorded = record.spec.kubernetes.version;
-  const images = masters.map(({ name: host }) => answerTo({ host, argv: versionsQuery }).output);
+  const images = masters.map(({ name: host, layout }) => answerTo({ host, argv: versionsQuery(layout) }).output);
   const runs = controlPlaneVersionsIn(images.join('\n')).at(-1) ?? recorded;
   const backup = kubernetesOf(from, backups);
   const isInUpgrade = runs !== recorded;

@@ -1,7 +1,7 @@
 import type { NodeIdentity } from '../../model/identity.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { type Backup, secondsFor, timeOf, etcdutl } from '../../cluster/backups/backup.ts';
+import { type Backup, secondsFor, timeOf } from '../../cluster/backups/backup.ts';
 
 // Facts: https://etcd.io/docs/v3.6/op-guide/recovery/
 
@@ -76,7 +76,7 @@ export function newMember({ node, members, cluster, from, snapshot, ordered, rev
     'initial-advertise-peer-urls': url(node),
     'bump-revision': revision - BigInt(from.etcd.revision),
   };
-  const restore = [etcdutl, 'snapshot', 'restore', snapshot];
+  const restore = [node.layout.etcdutl, 'snapshot', 'restore', snapshot];
   const given = Object.entries(options).map(([name, value]) => `--${name}=${value}`);
   return {
     kind: 'command',

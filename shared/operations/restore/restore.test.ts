@@ -3,6 +3,7 @@ import { bare, observedOf, recordFor } from '../../../test/fixtures/cluster.ts';
 import { bundleOf, clusterUid, factsOfAll, type FixtureOptions, specOf } from '../../../test/fixtures/site.ts';
 import type { HostFacts } from '../../model/facts.ts';
 import type { HostView } from '../../model/observed.ts';
+import { barqueLayout } from '../../model/layout.ts';
 import { problem } from '../../problems/problem.ts';
 import { planOf } from '../planner/plan.ts';
 import { nameOf } from '../../plan/resources/name.ts';
@@ -226,7 +227,7 @@ describe('the versions of a backup', () => {
   const found = (cluster: FoundCluster, runs: string): string[] => {
     const images = { status: 0, output: `    image: registry.k8s.io/kube-apiserver:v${runs}\n` };
     const { refused, warnings } = planWith(restore, cluster, request, (query) =>
-      query.argv === versionsQuery ? images : none(query),
+      query.argv.join() === versionsQuery(barqueLayout).join() ? images : none(query),
     );
     return [...refused, ...warnings].map(({ code }) => code).filter((code) => code !== 'restore.goes-back');
   };

@@ -3,10 +3,9 @@ import { type ClusterRecord, identityOf, isOfFormer } from '../../cluster/record
 import { type Difference, differencesOf } from '../../cluster/spec-differences.ts';
 import { usualHardening } from '../../components/chosen.ts';
 import { mountOf } from '../../cluster/facts/mount-of.ts';
-import { layout } from '../../model/layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { SiteNode } from '../../cluster/site.ts';
-import { type Backup, timeOf, etcdutl } from '../../cluster/backups/backup.ts';
+import { type Backup, timeOf } from '../../cluster/backups/backup.ts';
 import { withoutEmptied } from '../emptied.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import { unreadyPods, unreadyPodsQuery } from '../planner/unready-pods.ts';
@@ -16,8 +15,9 @@ import { type Restoring, restoreSteps } from './steps.ts';
 import { memberQuery, otherVersions, stillRunning, unreadableSecrets, versionsQuery } from './guards.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import type { NodeIdentity } from '../../model/identity.ts';
+import { barqueFiles } from '../../model/layout.ts';
 
-const etcdutlQuery = ['test', '-f', etcdutl];
+const etcdutlQuery = ({ layout }: SiteNode): string[] => ['test', '-f', layout.etcdutl];
 
 /**
  * All members of etcd begin anew with the data of one snapshot, as a cluster of their own that no old member can join. The old data is
@@ -28,10 +28,13 @@ export const restore: Planner<RestoreRequest> = {
     const cluster = withoutEmptied(found);
     return [
       ...cluster.masters.flatMap((node) =>
-        [dataQuery(node), etcdutlQuery, versionsQuery].map((argv) => ({ host: node.name, argv })),
+        [dataQuery(node), etcdutlQuery(node), versionsQuery(node.layout)].map((argv) => ({ host: node.name, argv })),
       ),
-      ...absentMasters(cluster).map((node) => ({ host: cluster.first.name, argv: memberQuery(cluster.spec, node) })),
-      unreadyPodsQuery(cluster.first.name),
+      ...absentMasters(cluster).map((node) => ({
+        host: cluster.first.name,
+        argv: memberQuery(cluster.first.layout, cluster.spec, node),
+      })),
+      unreadyPodsQuery(cluster.first),
     ];
   },
   plan: (found, { backup, ordered, cluster: typed }, answerTo) => {
@@ -48,7 +51,7 @@ export const restore: Planner<RestoreRequest> = {
     const reached = cluster.masters.map((node) => ({
       node,
       members: restoredWith(answerTo({ host: node.name, argv: dataQuery(node) }).output, ordered),
-      hasProgram: answerTo({ host: node.name, argv: etcdutlQuery }).status === 0,
+      hasProgram: answerTo({ host: node.name, argv: etcdutlQuery(node) }).status === 0,
     }));
     const begunWith = reached.find(({ members }) => members !== undefined)?.members;
     const taking = reached.filter(({ node }) => begunWith?.includes(node.nodeAddress) !== false);
@@ -59,7 +62,10 @@ export const restore: Planner<RestoreRequest> = {
       .filter(({ name, master }) => master && !masters.some((node) => node.name === name))
       .map(({ name }) => name);
     const members = new Map(
-      absentMasters(cluster).map((node) => [node.name, answerTo({ host: cluster.first.name, argv: memberQuery(spec, node) })]),
+      absentMasters(cluster).map((node) => [
+        node.name,
+        answerTo({ host: cluster.first.name, argv: memberQuery(cluster.first.layout, spec, node) }),
+      ]),
     );
     const versions = otherVersions(cluster, from, answerTo);
     const unready = unreadyPods(cluster, answerTo, true);
@@ -83,7 +89,7 @@ export const restore: Planner<RestoreRequest> = {
         : []),
       ...left
         .filter(({ hasProgram }) => !hasProgram)
-        .map(({ node: { name } }) => problem('restore.no-etcdutl', { path: etcdutl }, { host: name })),
+        .map(({ node: { name, layout } }) => problem('restore.no-etcdutl', { path: layout.etcdutl }, { host: name })),
     ];
     if (refused.length > 0) return { ...nothing, refused };
     const revision = revisionOf(cluster, from, ordered, begunWith !== undefined);
@@ -198,7 +204,7 @@ function whyNot(found: FoundCluster, from: Backup, masters: readonly SiteNode[],
 
 /** The snapshot is copied to the master first, and its data is created beside the present data. */
 function withoutRoom({ name, storage, facts: { mounts } }: SiteNode, { snapshot: { size } }: Backup): Problem[] {
-  const [ofData, ofSnapshot] = [mountOf(storage.etcd, mounts), mountOf(layout.snapshots, mounts)];
+  const [ofData, ofSnapshot] = [mountOf(storage.etcd, mounts), mountOf(barqueFiles.snapshots, mounts)];
   const needed = size * (ofData === ofSnapshot ? 2 : 1) + spare;
   return [...new Set([ofData, ofSnapshot])].flatMap((mount) =>
     mount !== undefined && mount.freeBytes < needed

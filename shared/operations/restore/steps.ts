@@ -1,5 +1,4 @@
 import { endpointOf, networkOf } from '../../components/chosen.ts';
-import { layout } from '../../model/layout.ts';
 import type { LabelsResource } from '../../plan/resources/labels.ts';
 import { healthCheckHosts } from '../../plan/resources/health-check.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -18,6 +17,8 @@ import { type Backup, secondsFor } from '../../cluster/backups/backup.ts';
 import { nodeRemoved } from '../node-removed.ts';
 import type { FoundCluster } from '../operation.ts';
 import { keptData, newMember } from './new-member.ts';
+import { barqueFiles } from '../../model/layout.ts';
+import { manifestPath } from '../../model/host-layout.ts';
 
 /** A restore that was decided. */
 export interface Restoring {
@@ -39,7 +40,7 @@ export interface Restoring {
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
 /** The same place for every restore: one that was not finished may be followed by another. */
-export const stoppedManifestOf = (pod: string): string => `/etc/kubernetes/barque-restore-${pod}.yaml`;
+export const stoppedManifestOf = (pod: string): string => `${barqueFiles.stoppedManifests}/barque-restore-${pod}.yaml`;
 
 /**
  * Nobody writes while any member is restored, none starts before all are, and no API server before they agree. Whoever loses power in
@@ -51,9 +52,9 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
   const isExternal = spec.etcd.topology === 'external';
   const left = masters.filter((node) => !restored.has(node));
   const asked = masters.includes(first) ? first : (masters[0] ?? first);
-  const snapshot = `${layout.snapshots}/${from.name}.db`;
+  const snapshot = `${barqueFiles.snapshots}/${from.name}.db`;
   const { digest, size } = from.snapshot;
-  const pki = etcdClientPkiOf(spec);
+  const pki = etcdClientPkiOf(spec, asked.layout);
   const network = networkOf(spec.network.plugin);
   const { range = [] } = network;
   // while no API server runs, no pod gets an address
@@ -72,29 +73,28 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
     resources: (node: SiteNode) => readonly Resource[],
   ): StepDraft[] => on.map((node) => ({ phase: 'etcd', kind, node, needs, resources: resources(node) }));
 
-  const manifest = (pod: string) => `${layout.staticPods}/${pod}.yaml`;
   const startPods = (node: SiteNode, which: readonly string[]): Resource[] => [
-    ...which.map((pod) => ({ kind: 'moved', from: stoppedManifestOf(pod), to: manifest(pod) }) as const),
+    ...which.map((pod) => ({ kind: 'moved', from: stoppedManifestOf(pod), to: manifestPath(node.layout, pod) }) as const),
     staticPods(
       node,
-      which.map((component) => ({ component, watch: [manifest(component)] })),
+      which.map((component) => ({ component, watch: [manifestPath(node.layout, component)] })),
     ),
   ];
 
   const all = [
     ...each(steps.sendSnapshot, left, [], () => [
-      { kind: 'directory', path: layout.snapshots, mode: 0o700 },
+      { kind: 'directory', path: barqueFiles.snapshots, mode: 0o700 },
       { kind: 'binary', path: snapshot, mode: 0o600, blob: { digest, size, compression: 'none' }, installed: digest },
     ]),
     ...each(steps.stopControlPlane, left.length > 0 ? masters : [], of(steps.sendSnapshot, left), (node) => [
       // static pods only end while the kubelet runs
-      { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [] },
-      ...pods.map((pod) => ({ kind: 'moved', from: manifest(pod), to: stoppedManifestOf(pod) }) as const),
+      { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
+      ...pods.map((pod) => ({ kind: 'moved', from: manifestPath(node.layout, pod), to: stoppedManifestOf(pod) }) as const),
       healthCheck({ name: 'ended', node: node.hostname, components: pods }, 180),
     ]),
     ...each(steps.forgetRange, forgetting, of(steps.stopControlPlane, masters), () => range),
     ...each(steps.restoreEtcd, left, [...of(steps.stopControlPlane, masters), ...of(steps.forgetRange, forgetting)], (node) => [
-      ...(isExternal ? [{ kind: 'stopped', unit: layout.etcdUnit } as const] : []),
+      ...(isExternal ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
       { kind: 'moved', from: `${node.storage.etcd}/member`, to: keptData(node, ordered) },
       newMember({ node, members: masters, cluster: cluster.cluster, from, snapshot, ordered, revision: restoring.revision }),
     ]),
@@ -102,7 +102,7 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
       isExternal ? [etcdService({ spec, masters }, node)] : startPods(node, ['etcd']),
     ),
     ...each(steps.etcdAgrees, [asked], of(steps.startEtcd, masters), () => [
-      ...nospaceCleared(pki, masters.length, size),
+      ...nospaceCleared(asked.layout, pki, masters.length, size),
       healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, secondsFor(size, 120)),
       healthCheck({ name: 'etcd-agrees', pki }, secondsFor(size, 60)),
     ]),
@@ -112,9 +112,9 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
       ...startPods(node, controlPlane),
       healthCheck({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 240),
     ]),
-    ...each(steps.restartKubelet, nodes, of(steps.startControlPlane, masters), () => [
+    ...each(steps.restartKubelet, nodes, of(steps.startControlPlane, masters), (node) => [
       { kind: 'file', path: restoredFile, mode: 0o600, content: `${ordered}\n` },
-      { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [restoredFile] },
+      { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [restoredFile] },
       // after an outage of the API they retry with growing pauses, and use outdated names and addresses for up to a minute
       { kind: 'restarted', containers: watching, watch: restoredFile },
     ]),
@@ -125,11 +125,11 @@ export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepD
       (node) => [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), registered(spec, node)],
     ).map((step): StepDraft => ({ ...step, node: asked, of: step.node })),
     ...each(steps.removeFormer, gone.length > 0 ? [asked] : [], of(steps.startControlPlane, masters), () =>
-      gone.map((hostname) => nodeRemoved(hostname, `former-${ordered}-${hostname}`)),
+      gone.map((hostname) => nodeRemoved(asked.layout, hostname, `former-${ordered}-${hostname}`)),
     ),
     ...each(steps.clearSnapshot, masters, of(steps.etcdAgrees, [asked]), () => [
-      { kind: 'absent', path: layout.snapshots },
-      { kind: 'absent', path: `${layout.state}/blobs/${digest.replace('sha256:', '')}` },
+      { kind: 'absent', path: barqueFiles.snapshots },
+      { kind: 'absent', path: `${barqueFiles.state}/blobs/${digest.replace('sha256:', '')}` },
     ]),
   ];
   return [...all, ...healthChecksAfter({ ...cluster, masters, first: asked }, all)];
@@ -151,4 +151,4 @@ const registered = (spec: ClusterSpec, node: SiteNode): LabelsResource => ({
 });
 
 /** The file that names the restore after which a node's kubelet was last started. */
-const restoredFile = `${layout.state}/restored`;
+const restoredFile = `${barqueFiles.state}/restored`;

@@ -1,6 +1,5 @@
 import { networkOf } from '../../components/chosen.ts';
 import { isServing } from '../../cluster/state.ts';
-import { layout } from '../../model/layout.ts';
 import { etcdClientPkiOf } from '../planner/etcd.ts';
 import { healthCheck } from '../planner/restart.ts';
 import type { StepDraft } from '../planner/step.ts';
@@ -30,34 +29,39 @@ export const shutDown: Planner<ShutDownRequest> = {
 };
 
 // without its kubelet no container starts again
-const noKubelet: Resource = { kind: 'stopped', unit: layout.kubeletUnit };
+const noKubelet = ({ layout }: SiteNode): Resource => ({ kind: 'stopped', unit: layout.kubeletUnit });
 
 function stepsOf(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
   const { spec, nodes, masters, first } = withoutEmptied(cluster);
   const isStacked = spec.etcd.topology === 'stacked';
-  const each = (kind: StepKind, on: readonly SiteNode[], before: readonly StepDraft[], resources: readonly Resource[]) =>
+  const each = (
+    kind: StepKind,
+    on: readonly SiteNode[],
+    before: readonly StepDraft[],
+    resourcesOf: (node: SiteNode) => readonly Resource[],
+  ) =>
     on.map((node): StepDraft => ({
-      ...{ phase: 'power', kind, node, resources },
+      ...{ phase: 'power', kind, node, resources: resourcesOf(node) },
       needs: before.map((step) => stepId(step.kind, step.node)),
     }));
 
   // workloads need DNS, the pod network and their volumes' drivers until they have ended
   const system = ['kube-system', ...networkOf(spec.network.plugin).namespaces].map((namespace) => ({ namespace }));
-  const workloads = each(power.stopWorkloads, nodes, [], [noKubelet, { kind: 'no-containers', but: system }]);
+  const workloads = each(power.stopWorkloads, nodes, [], (node) => [noKubelet(node), { kind: 'no-containers', but: system }]);
   const etcd = isStacked ? [{ namespace: 'kube-system', container: 'etcd' }] : [];
-  const systemPods = each(power.stopSystemPods, nodes, workloads, [noKubelet, { kind: 'no-containers', but: etcd }]);
+  const systemPods = each(power.stopSystemPods, nodes, workloads, (node) => [
+    noKubelet(node),
+    { kind: 'no-containers', but: etcd },
+  ]);
   const level = isWhole(cluster)
-    ? each(power.etcdLevel, [first], systemPods, [healthCheck({ name: 'etcd-agrees', pki: etcdClientPkiOf(spec) }, 60)]).map(
-        (step): StepDraft => ({ ...step, phase: 'verify', risk: 'read-only' }),
-      )
+    ? each(power.etcdLevel, [first], systemPods, ({ layout }) => [
+        healthCheck({ name: 'etcd-agrees', pki: etcdClientPkiOf(spec, layout) }, 60),
+      ]).map((step): StepDraft => ({ ...step, phase: 'verify', risk: 'read-only' }))
     : [];
-  const members = each(
-    power.stopEtcd,
-    masters,
-    [...systemPods, ...level],
-    [isStacked ? { kind: 'no-containers', but: [] } : { kind: 'stopped', unit: layout.etcdUnit }],
-  );
-  const hosts = powerOff ? each(power.powerOff, cluster.nodes, [...systemPods, ...members], [off]) : [];
+  const members = each(power.stopEtcd, masters, [...systemPods, ...level], ({ layout }) => [
+    isStacked ? { kind: 'no-containers', but: [] } : { kind: 'stopped', unit: layout.etcdUnit },
+  ]);
+  const hosts = powerOff ? each(power.powerOff, cluster.nodes, [...systemPods, ...members], () => [off]) : [];
   return [...workloads, ...systemPods, ...level, ...members, ...hosts];
 }
 

@@ -1,4 +1,3 @@
-import { layout } from '../../model/layout.ts';
 import { etcdService } from '../planner/etcd.ts';
 import { kubeletServing } from '../planner/kubelet.ts';
 import { api, healthCheck } from '../planner/restart.ts';
@@ -38,11 +37,11 @@ export const start: Planner<StartRequest> = {
 
 function resourcesOf(cluster: FoundCluster, node: SiteNode): Resource[] {
   const { spec, masters } = cluster;
-  const serves = kubeletServing(spec);
+  const serves = kubeletServing(spec, node.layout);
   return [
     // a member that runs is left alone, also if its files are newer: all of them would restart at once
     ...(node.master && spec.etcd.topology === 'external' ? [{ ...etcdService({ spec, masters }, node), watch: [] }] : []),
-    { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
+    { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
     ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 300)] : []),
   ];
 }

@@ -6,6 +6,8 @@ import type { Site } from '../../cluster/site.ts';
 import { networkOf, registryChoices } from '../../components/chosen.ts';
 import type { JsonObject } from '../../model/merge.ts';
 import { jsonIn } from '../../model/text/json.ts';
+import { layout } from '../../model/layout.ts';
+import { kubectl } from '../../model/host-layout.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import { rolledOut } from '../../plan/steps/health-checks.ts';
@@ -13,7 +15,6 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import { kubeProxyResources } from '../../templates/kube-proxy-patch.ts';
 import { addOnSteps, changedEndpoint, network } from '../planner/components.ts';
 import { addOnsOf } from '../../templates/add-ons.ts';
-import { kubectl } from '../planner/drain.ts';
 import { rollOutSeconds } from '../planner/reconfigure/reconfigure.ts';
 import { healthCheck } from '../planner/restart.ts';
 import type { Stage } from '../planner/sequence.ts';
@@ -28,7 +29,7 @@ const systemPods = {
 } as const;
 type SystemPod = keyof typeof systemPods;
 
-const inSystem = [...kubectl, '-n', 'kube-system'];
+const inSystem = [...kubectl(layout), '-n', 'kube-system'];
 const objectQuery = (name: SystemPod): string[] => [
   ...inSystem,
   'get',

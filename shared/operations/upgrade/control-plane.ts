@@ -3,8 +3,8 @@ import { minorOf, versioned } from '../../catalog/upgrade-path.ts';
 import { controlPlanePods } from '../../cluster/control-plane-versions.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { endpointOf } from '../../components/chosen.ts';
-import { manifestPath } from '../../health/tracked.ts';
 import { layout } from '../../model/layout.ts';
+import { manifestPath } from '../../model/host-layout.ts';
 import type { BinaryResource } from '../../plan/resources/binary.ts';
 import type { CommandResource } from '../../plan/resources/command.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
@@ -40,7 +40,7 @@ export const kubeadmOf = ({ bundle }: Site, node: SiteNode, version: string): Bi
   );
 
 /** Succeeds if a static pod's manifest has the image with this tag. */
-const hasImage = (pod: string, tag: string): string[] => ['grep', '-q', `/${pod}:${tag}$`, manifestPath(pod)];
+const hasImage = (pod: string, tag: string): string[] => ['grep', '-q', `/${pod}:${tag}$`, manifestPath(layout, pod)];
 
 /**
  * Brings the control plane to one version, master by master. That version's kubeadm writes the manifests from the spec, as it would
@@ -78,7 +78,7 @@ const running = (site: Site, node: SiteNode): Resource[] => [
   {
     ...staticPods(
       node,
-      controlPlanePods.map((pod) => ({ component: pod, watch: [manifestPath(pod)] })),
+      controlPlanePods.map((pod) => ({ component: pod, watch: [manifestPath(layout, pod)] })),
     ),
     kubeletSeconds,
   },
@@ -96,7 +96,7 @@ function componentsHealthy(site: Site, node: SiteNode): Resource {
 export const manifestReplaced = (pod: string, tag: string, argv: readonly string[]): CommandResource => ({
   kind: 'command',
   unit: unitOf(pod),
-  argv: ['sh', '-c', `cp -p ${manifestPath(pod)} "$0" && sync "$0" && "$@"`, previousOf(pod), ...argv],
+  argv: ['sh', '-c', `cp -p ${manifestPath(layout, pod)} "$0" && sync "$0" && "$@"`, previousOf(pod), ...argv],
   done: hasImage(pod, tag),
   timeoutSeconds: 60,
   undo: 'none-needed',
@@ -107,7 +107,12 @@ export const manifestRestored = (pod: string, tag: string): CommandResource => (
   kind: 'command',
   unit: 'roll-back',
   // the kubelet ignores hidden files, so it never reads half a manifest
-  argv: ['sh', '-c', `mv ${previousOf(pod)} "$0" && mv "$0" ${manifestPath(pod)}`, `${layout.staticPods}/.barque.previous`],
+  argv: [
+    'sh',
+    '-c',
+    `mv ${previousOf(pod)} "$0" && mv "$0" ${manifestPath(layout, pod)}`,
+    `${layout.staticPods}/.barque.previous`,
+  ],
   done: ['sh', '-c', '! "$@"', 'sh', ...hasImage(pod, tag)],
   timeoutSeconds: 30,
   undo: 'none-needed',

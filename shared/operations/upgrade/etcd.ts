@@ -3,8 +3,8 @@ import { etcdProgram, etcdToolPrograms } from '../../catalog/programs.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import { compareVersions, minorOf, versioned } from '../../catalog/upgrade-path.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
-import { manifestPath } from '../../health/tracked.ts';
 import { layout } from '../../model/layout.ts';
+import { manifestPath } from '../../model/host-layout.ts';
 import { etcdImage } from '../../needs/waypoints.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import { returnToService } from '../../plan/steps/leaving.ts';
@@ -47,7 +47,7 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
     const changes = isExternal ? external(site, node, version) : stacked(site, node, version, isRetry);
     return {
       releasesVip: !isRetry,
-      ...(isRetry ? { changes: [...changes, etcdQuorum(site, 120)] } : { etcdChanges: changes }),
+      ...(isRetry ? { changes: [...changes, etcdQuorum(site, node, 120)] } : { etcdChanges: changes }),
       ...(!isExternal && {
         after: { kind: kinds.startApiServer, resources: [apiServerStarted] },
         healthChecks: [{ kind: 'absent', path: previousOf('etcd') }],
@@ -69,7 +69,7 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
 const tagOf = (site: Site, node: SiteNode, version: string): string => etcdImageOf(site, node, version).split(':').at(-1) ?? '';
 
 const running = (node: SiteNode): Resource => ({
-  ...staticPods(node, [{ component: 'etcd', watch: [manifestPath('etcd')] }]),
+  ...staticPods(node, [{ component: 'etcd', watch: [manifestPath(layout, 'etcd')] }]),
   kubeletSeconds,
 });
 
@@ -91,7 +91,7 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
  * replaces the mirror pod before it starts the new member.
  */
 const stoppedManifest = `${workDirectory}/stopped.yaml`;
-export const apiServerStarted: Resource = { kind: 'moved', from: stoppedManifest, to: manifestPath('kube-apiserver') };
+export const apiServerStarted: Resource = { kind: 'moved', from: stoppedManifest, to: manifestPath(layout, 'kube-apiserver') };
 
 const external = (site: Site, node: SiteNode, version: string): Resource[] => [
   ...(isBridge(site, version)
@@ -109,7 +109,7 @@ function stacked(site: Site, node: SiteNode, version: string, isRetry: boolean):
   const argv = [kubeadmPath(kubeadm), 'init', 'phase', 'etcd', 'local', '--config', documents.path];
   return [
     documents,
-    { kind: 'moved', from: manifestPath('kube-apiserver'), to: stoppedManifest },
+    { kind: 'moved', from: manifestPath(layout, 'kube-apiserver'), to: stoppedManifest },
     healthCheck({ name: 'ended', node: node.hostname, components: ['kube-apiserver'] }, 180),
     isRetry ? { ...writtenByKubeadm('etcd', [], documents.path), argv } : manifestReplaced('etcd', imageTag, argv),
     running(node),

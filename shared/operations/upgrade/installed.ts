@@ -2,8 +2,8 @@ import { versionIn } from '../../catalog/upgrade-path.ts';
 import { controlPlanePods, controlPlaneQuery, controlPlaneVersionsIn } from '../../cluster/control-plane-versions.ts';
 import type { SiteNode } from '../../cluster/site.ts';
 import { baselineIn } from '../../health/baseline.ts';
-import { manifestPath } from '../../health/tracked.ts';
 import { layout } from '../../model/layout.ts';
+import { manifestPath } from '../../model/host-layout.ts';
 import type { FoundCluster } from '../operation.ts';
 import { unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
 import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
@@ -42,13 +42,18 @@ const workQuery = ['ls', workDirectory];
 
 /** Each prints the manifest if it is newer than the end of a command that writes it, and fails if that never ran. */
 const newerQueries = (pod: string): string[][] =>
-  ['kubeadm', unitOf(pod)].map((unit) => ['find', manifestPath(pod), '-newer', `${layout.state}/commands/${unit}/status`]);
+  ['kubeadm', unitOf(pod)].map((unit) => [
+    'find',
+    manifestPath(layout, pod),
+    '-newer',
+    `${layout.state}/commands/${unit}/status`,
+  ]);
 
 const baselineQuery = ['cat', layout.baseline];
-const manifestsQuery = ['sha256sum', ...controlPlanePods.map(manifestPath)];
+const manifestsQuery = ['sha256sum', ...controlPlanePods.map((pod) => manifestPath(layout, pod))];
 
 const etcdQuery = ({ spec }: FoundCluster): string[] =>
-  spec.etcd.topology === 'stacked' ? ['grep', '-h', 'image:', manifestPath('etcd')] : [`${layout.bin}/etcd`, '--version'];
+  spec.etcd.topology === 'stacked' ? ['grep', '-h', 'image:', manifestPath(layout, 'etcd')] : [`${layout.bin}/etcd`, '--version'];
 
 const reportedEtcd = ({ observed }: FoundCluster, name: string): string | undefined =>
   versionIn(observed.hosts.find(({ host }) => host === name)?.etcd?.version ?? '');
@@ -57,7 +62,7 @@ export const installedQueries = (cluster: FoundCluster): HostQuery[] =>
   cluster.nodes.flatMap(({ name: host, master }) =>
     [
       ...[digestsQuery, flagsQuery, workQuery],
-      ...(master ? [controlPlaneQuery, baselineQuery, manifestsQuery, ...controlPlanePods.flatMap(newerQueries)] : []),
+      ...(master ? [controlPlaneQuery(layout), baselineQuery, manifestsQuery, ...controlPlanePods.flatMap(newerQueries)] : []),
       ...(master && reportedEtcd(cluster, host) === undefined ? [etcdQuery(cluster)] : []),
     ].map((argv) => ({ host, argv })),
   );
@@ -72,10 +77,10 @@ export function installedOn(node: SiteNode, cluster: FoundCluster, answerTo: Ans
   const kubeNode = hosts
     .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
     .find(({ name }) => name === node.hostname);
-  const [flags, work, images] = [answer(flagsQuery), answer(workQuery), answer(controlPlaneQuery)];
+  const [flags, work, images] = [answer(flagsQuery), answer(workQuery), answer(controlPlaneQuery(layout))];
   const isEdited = (pod: string): boolean => {
     // a repair writes it later than kubeadm did
-    const { digest = '', adopted } = baselineIn(answer(baselineQuery).output)?.files[manifestPath(pod)] ?? {};
+    const { digest = '', adopted } = baselineIn(answer(baselineQuery).output)?.files[manifestPath(layout, pod)] ?? {};
     if (!adopted && digest !== '' && answer(manifestsQuery).output.includes(digest.replace('sha256:', ''))) return false;
     const known = newerQueries(pod)
       .map(answer)
@@ -92,7 +97,7 @@ export function installedOn(node: SiteNode, cluster: FoundCluster, answerTo: Ans
     // manifests of practice hosts that an earlier release saved name no image
     controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : controlPlaneVersionsIn(images.output),
     isInTurn: work.status === 0 && controlPlanePods.some((pod) => work.output.includes(pod)),
-    edited: node.master ? controlPlanePods.filter(isEdited).map(manifestPath) : [],
+    edited: node.master ? controlPlanePods.filter(isEdited).map((pod) => manifestPath(layout, pod)) : [],
     etcd: reported ?? versionIn(/(?:\/etcd:|^etcd Version: )(\S+)/m.exec(answer(etcdQuery(cluster)).output)?.[1] ?? ''),
     isEtcdSilent: node.master && reported === undefined,
   };

@@ -2,7 +2,6 @@ import { findBinary } from '../../bundle/find.ts';
 import { archOf, imageOf } from '../../bundle/resources.ts';
 import { repositories } from '../../catalog/repositories.ts';
 import { minorOf } from '../../catalog/upgrade-path.ts';
-import { kubeletPki } from '../../cluster/certificates/leaves.ts';
 import type { Site } from '../../cluster/site.ts';
 import { runtimeOf } from '../../components/chosen.ts';
 import { layout } from '../../model/layout.ts';
@@ -48,7 +47,7 @@ function turnOf(site: Site, installed: Installed): NodeTurn {
   const { node, kubelet } = installed;
   const isNewKubelet = kubelet !== site.bundle.kubernetes || differs(site, installed, 'kubelet');
   const restarts = isNewKubelet || runningPrograms.some((program) => differs(site, installed, program));
-  const serves = kubeletServing(site.spec);
+  const serves = kubeletServing(site.spec, layout);
   const restarted: Resource = {
     ...{ kind: 'service', unit: layout.kubeletUnit, started: true, ...(serves && { serves }) },
     watch: [`${layout.bin}/kubelet`, layout.kubeletConfig, layout.kubeletFlags],
@@ -87,7 +86,7 @@ function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: 
       upgradedFlags(kubeletFlags, minor, imageOf(bundle, archOf(node), repositories.pause).name, changed),
     ),
     ...(minor >= 34 ? [{ ...file(layout.kubeletInstanceConfig, socket), unlessPresent: true }] : []),
-    ...(becomesLocal ? [file('/etc/kubernetes/kubelet.conf', kubeletKubeconfig(spec, node, kubeletPki), 0o600)] : []),
+    ...(becomesLocal ? [file('/etc/kubernetes/kubelet.conf', kubeletKubeconfig(spec, node, layout.kubeletPki), 0o600)] : []),
     ...kubeletFiles(spec, node),
     stamp,
     kubeletConfigWritten(node, stamp.path),

@@ -6,12 +6,14 @@ import { mountOf } from '../../cluster/facts/mount-of.ts';
 import type { Site } from '../../cluster/site.ts';
 import { differencesOf } from '../../cluster/spec-differences.ts';
 import type { KubeNode } from '../../model/observed.ts';
+import { layout } from '../../model/layout.ts';
+import { kubectl } from '../../model/host-layout.ts';
 import { imagesOf, podImages } from '../../needs/images.ts';
 import { componentsOf, unmetByHost, unmetByVersion } from '../../needs/requirements.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import { refusesCgroup } from '../../spec/system-verification.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
-import { kubectl, kubeNodesOf } from '../planner/drain.ts';
+import { kubeNodesOf } from '../planner/drain.ts';
 import { api } from '../planner/restart.ts';
 import { withVersion } from './control-plane.ts';
 import type { Installed } from './installed.ts';
@@ -26,10 +28,10 @@ const startMetric = 'process_start_time_seconds';
 /** Each API server counts only its own requests. Its start time is always printed, so a failure differs from no finding. */
 const metricsQuery = (server: string): string[] => [
   ...['sh', '-c', `"$@" | grep -E "^(apiserver_requested_deprecated_apis|${startMetric})"`, 'sh'],
-  ...[...kubectl, '--server', server, 'get', '--raw', '/metrics'],
+  ...[...kubectl(layout), '--server', server, 'get', '--raw', '/metrics'],
 ];
 const replicasQuery = [
-  ...[...kubectl, 'get', 'deployments,statefulsets', '--all-namespaces', '-o'],
+  ...[...kubectl(layout), 'get', 'deployments,statefulsets', '--all-namespaces', '-o'],
   'jsonpath={range .items[*]}{.metadata.namespace}/{.metadata.name} {.spec.replicas}{"\\n"}{end}',
 ];
 

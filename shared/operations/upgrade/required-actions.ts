@@ -1,9 +1,10 @@
 import { z } from 'zod';
 import { minorOf } from '../../catalog/upgrade-path.ts';
 import { jsonIn } from '../../model/text/json.ts';
+import { layout } from '../../model/layout.ts';
+import { kubectl } from '../../model/host-layout.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
-import { kubectl } from '../planner/drain.ts';
 import type { Installed } from './installed.ts';
 import { type Entry, removedKubeletFlags } from './removed-settings.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
@@ -23,7 +24,7 @@ const crosses = ({ spec, bundle }: FoundCluster, minor: number): boolean =>
   minorOf(spec.kubernetes.version) < minor && minor <= minorOf(bundle?.kubernetes ?? '');
 
 const objectsQuery = (api: string, resource: string): string[] => [
-  ...kubectl,
+  ...kubectl(layout),
   'get',
   '--raw',
   `/apis/${api}/${resource}?limit=1`,

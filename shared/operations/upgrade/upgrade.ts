@@ -59,13 +59,13 @@ import type { HostQuery } from '../queries.ts';
 
 const queries = (cluster: FoundCluster): HostQuery[] => [
   servicesQuery(cluster),
-  cordonsQuery(cluster.first.name),
-  unreadyPodsQuery(cluster.first.name),
+  cordonsQuery(cluster.first),
+  unreadyPodsQuery(cluster.first),
   ...installedQueries(cluster),
   ...preflightQueries(cluster),
   ...requiredActionQueries(cluster),
   ...addOnQueries(cluster),
-  ...drainQueries(cluster.first.name, cluster.nodes),
+  ...drainQueries(cluster.first, cluster.nodes),
 ];
 
 const refusing = (refused: readonly Problem[]): Intent => ({ refused, warnings: [], steps: [], after: (record) => record });
@@ -77,7 +77,7 @@ export const upgrade: Planner<UpgradeRequest> = {
   mayBecome: (state) => state !== 'silent',
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   plan: (cluster, request, answerTo) => {
-    const cordons = answerTo(cordonsQuery(cluster.first.name));
+    const cordons = answerTo(cordonsQuery(cluster.first));
     const inTurn = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
     const installed = inTurn.map((node) => installedOn(node, cluster, answerTo));
     const { site, settings } = targetOf(cluster, installed);
@@ -97,7 +97,7 @@ export const upgrade: Planner<UpgradeRequest> = {
     const drained = drain ? installed.filter((one) => needsDrain(site, one)).map(({ node }) => node) : [];
     const costs =
       drained.length > 0
-        ? drainCosts(cluster.first.name, drained, answerTo, { ...request, now: cluster.observed.at })
+        ? drainCosts(cluster.first, drained, answerTo, { ...request, now: cluster.observed.at })
         : { refused: [], warnings: [] };
     const requirements = [
       unfinishedApply(cluster, installed),

@@ -1,5 +1,5 @@
-import { layout } from '../../model/layout.ts';
 import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** What a host gets rid of when it leaves a cluster. What each takes and does, node/helper/clean.sh says. */
@@ -14,7 +14,7 @@ export interface ClearedResource {
   readonly of: readonly string[];
 }
 
-const kept = `${layout.state}/before/kept`;
+const kept = `${barqueFiles.state}/before/kept`;
 
 /** The commands for a person. They lack the checks of the node helper, which looks for mounts and for changes by others. */
 const byHand: Readonly<Record<Leftovers, (of: readonly string[]) => string>> = {

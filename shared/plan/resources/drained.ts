@@ -1,5 +1,6 @@
-import { layout } from '../../model/layout.ts';
 import { commandLine } from '../../model/text/shell-words.ts';
+import { type HostLayout, adminKubectl } from '../../model/host-layout.ts';
+import { barqueLayout } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
@@ -19,11 +20,15 @@ export interface DrainedResource {
   readonly timeoutSeconds: number;
 }
 
-const kubectl = (...args: string[]) => [`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, ...args];
-
 /** Evicts the pods of a node, with a time limit in seconds. Their files on its disk (emptyDir) are lost. */
-export const drainCommand = ({ node, losesPods }: DrainedResource, seconds: number, selector = ''): readonly string[] =>
-  kubectl(
+export const drainCommand = (
+  layout: HostLayout,
+  { node, losesPods }: DrainedResource,
+  seconds: number,
+  selector = '',
+): readonly string[] =>
+  adminKubectl(
+    layout,
     ...['drain', node, '--ignore-daemonsets', '--delete-emptydir-data', `--timeout=${seconds}s`],
     ...(losesPods ? ['--force'] : []),
     ...(selector === '' ? [] : [`--pod-selector=${selector}`]),
@@ -33,17 +38,17 @@ export const drainCommand = ({ node, losesPods }: DrainedResource, seconds: numb
  * Moves one of CoreDNS's pods off a node, and waits for its successor. kubeadm gives CoreDNS no disruption budget, so a drain would evict
  * all of them at once.
  */
-export const dnsMoveCommands = (pod: string, seconds: number): (readonly string[])[] => [
-  kubectl('-n', 'kube-system', 'delete', `--timeout=${seconds}s`, '--', `pod/${pod}`),
-  kubectl('-n', 'kube-system', 'rollout', 'status', 'deployment/coredns', `--timeout=${seconds}s`),
+export const dnsMoveCommands = (layout: HostLayout, pod: string, seconds: number): (readonly string[])[] => [
+  adminKubectl(layout, '-n', 'kube-system', 'delete', `--timeout=${seconds}s`, '--', `pod/${pod}`),
+  adminKubectl(layout, '-n', 'kube-system', 'rollout', 'status', 'deployment/coredns', `--timeout=${seconds}s`),
 ];
 
 /**
  * Marks a node as off, so that its pods are deleted without its kubelet and their volumes can be mounted elsewhere.
  * https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown
  */
-export const outOfServiceCommand = ({ node }: DrainedResource): readonly string[] =>
-  kubectl('taint', 'nodes', node, 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', '--overwrite');
+export const outOfServiceCommand = (layout: HostLayout, { node }: DrainedResource): readonly string[] =>
+  adminKubectl(layout, 'taint', 'nodes', node, 'node.kubernetes.io/out-of-service=nodeshutdown:NoExecute', '--overwrite');
 
 export const drained: ResourceKind<DrainedResource> = {
   about: ({ node }) => node,
@@ -53,7 +58,10 @@ export const drained: ResourceKind<DrainedResource> = {
   undone: { en: 'kubectl uncordon lets the node have pods again.', zh: '执行 kubectl uncordon 后节点可再次运行 Pod。' },
   chinese: { pods: 'Pod', 'new pods': '新的 Pod', refused: '拒绝', accepted: '接受' },
   shell: (resource) =>
-    [...(resource.isOff ? [outOfServiceCommand(resource)] : []), drainCommand(resource, resource.timeoutSeconds)]
+    [
+      ...(resource.isOff ? [outOfServiceCommand(barqueLayout, resource)] : []),
+      drainCommand(barqueLayout, resource, resource.timeoutSeconds),
+    ]
       .map(commandLine)
       .join('\n'),
 };

@@ -1,5 +1,5 @@
-import { layout } from '../../model/layout.ts';
 import { comment } from '../../model/text/shell-words.ts';
+import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /** A note on the host of what directories hold before the cluster first uses them. Cleaning the host never deletes that. */
@@ -9,7 +9,7 @@ export interface InventoryResource {
 }
 
 /** The file that lists the directories that were noted. */
-export const inventoried = `${layout.state}/before/inventoried`;
+export const inventoried = `${barqueFiles.state}/before/inventoried`;
 
 export const inventory: ResourceKind<InventoryResource> = {
   words: { en: 'inventory of existing files', zh: '原有文件清单' },

@@ -1,5 +1,5 @@
-import { layout } from '../../model/layout.ts';
 import { commandLine, quoted } from '../../model/text/shell-words.ts';
+import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
@@ -12,7 +12,7 @@ export interface NotedResource {
 }
 
 /** The file with the recorded kernel settings, one line each: `net/ipv4/ip_forward 0`. */
-export const notedSettings = `${layout.state}/before/settings`;
+export const notedSettings = `${barqueFiles.state}/before/settings`;
 
 export const noted: ResourceKind<NotedResource> = {
   words: { en: 'note of kernel settings', zh: '内核参数备注' },

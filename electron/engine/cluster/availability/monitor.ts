@@ -1,7 +1,6 @@
 import { createSecureContext, type SecureContext } from 'node:tls';
 import { load } from 'js-yaml';
 import { z } from 'zod';
-import { layout } from '../../../../shared/model/layout.ts';
 import { type Availability, type Monitoring, type Sample, Tally } from '../../../../shared/operations/run/availability.ts';
 import type { Step } from '../../../../shared/plan/plan.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
@@ -89,7 +88,7 @@ const kubeconfig = z.object({
 
 /** The credentials in a master's admin.conf, which stay in memory. Those of the workspace may be erased or expired. */
 export async function adminCredentials(master: Node, signal: AbortSignal): Promise<SecureContext | undefined> {
-  const [file] = await master.ask([read(layout.adminConf, 64 * 1024)], signal);
+  const [file] = await master.ask([read(master.layout.adminConf, 64 * 1024)], signal);
   try {
     const { clusters, users } = kubeconfig.parse(load(file?.toString('utf8') ?? ''));
     const [[{ cluster }], [{ user }]] = [clusters, users];

@@ -2,13 +2,13 @@ import type { ClusterRecord } from '../../../../shared/cluster/record.ts';
 import type { Site, SiteNode } from '../../../../shared/cluster/site.ts';
 import { type Baseline, largestCopy, settled, snapshotOf } from '../../../../shared/health/baseline.ts';
 import { trackedOn } from '../../../../shared/health/tracked.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import { put, read } from '../../node/verbs.ts';
 import { sha256 } from '../../resources/documents.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import { trackedAsks, trackedIn } from './tracked-files.ts';
+import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 /** How long a node may take to store its baseline after a run, in ms. A cancel does not end that. */
 const patience = 15_000;
@@ -65,7 +65,7 @@ export class Baselines {
     const host = this.#fleet.nodes.get(node.name);
     if (host === undefined) return;
     const tracked = trackedOn(record, node, isStart ? [this.#site.spec] : []).files;
-    const [mark, ...answers] = await host.ask([read(layout.mark, 100), ...trackedAsks(tracked)], signal);
+    const [mark, ...answers] = await host.ask([read(barqueFiles.mark, 100), ...trackedAsks(tracked)], signal);
     // a host that was cleaned or reinstalled must get no trace of the cluster
     if (mark?.toString('utf8').trim() !== this.#site.cluster) return;
     const { baseline, files } = trackedIn(tracked, answers);
@@ -85,6 +85,6 @@ export class Baselines {
     }
     const stored: Baseline = { ...next, ...(isStart && { pending: snapshotOf(files) }) };
     // as a secret it is synced to the disk, and no earlier one is kept
-    await host.ask([put(layout.baseline, 0o600, Buffer.from(`${JSON.stringify(stored)}\n`), 'secret')], signal);
+    await host.ask([put(barqueFiles.baseline, 0o600, Buffer.from(`${JSON.stringify(stored)}\n`), 'secret')], signal);
   }
 }

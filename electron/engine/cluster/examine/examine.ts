@@ -11,7 +11,7 @@ import type { Fleet } from '../../hosts/fleet.ts';
 import { run } from '../../node/verbs.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
-import { kubectl } from '../health/kubernetes.ts';
+import { quickKubectl } from '../health/kubernetes.ts';
 import type { Observation } from '../observe.ts';
 import { inspectNode } from './inspect-node.ts';
 
@@ -60,7 +60,7 @@ async function askApi(
   const list = async (...server: readonly string[]) => {
     const outputs: string[] = [];
     for (const query of workloadQueries(spec)) {
-      const [{ status, output }] = await master.ask([run(6, kubectl(...server, ...query))], signal);
+      const [{ status, output }] = await master.ask([run(6, quickKubectl(master.layout, ...server, ...query))], signal);
       if (status !== 0) return undefined;
       outputs.push(output);
     }

@@ -5,7 +5,6 @@ import { editedFiles, strayManifests } from '../../../../shared/health/drift.ts'
 import { swapSources } from '../../../../shared/health/host.ts';
 import * as inspection from '../../../../shared/health/inspection.ts';
 import { etcdSettingsPath, etcdUser, type TrackedFile } from '../../../../shared/health/tracked.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import { mountOf } from '../../../../shared/cluster/facts/mount-of.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import { clusterDns } from '../../../../shared/templates/kubeadm.ts';
@@ -106,9 +105,9 @@ async function firstLook(
   ] = await host.ask(
     [
       ...trackedAsks(tracked.files, markers),
-      listing(['ls', layout.staticPods]),
+      listing(['ls', node.layout.staticPods]),
       units(tracked.units),
-      listing(inspection.runningQuery),
+      listing(inspection.runningQuery(node.layout)),
       // one request for all of them, because each costs the host several processes
       listing(['grep', '-H', '.', ...holding('pem'), ...small]),
       listing(certificatesQuery(withKey)),
@@ -171,15 +170,15 @@ function followUp(examined: inspection.ExaminedNode): { readonly files: string[]
       (view.etcd?.members?.length ?? 0) > 1 &&
       (seen.files.get(inspection.etcdDatabase(node))?.size ?? 0) > 0);
   const files = [
-    ...strayManifests(tracked, seen),
+    ...strayManifests(node.layout, tracked, seen),
     ...editedFiles(examined).map(({ path }) => path),
-    ...(swapSources(examined).length > 0 ? [layout.kubeletConfig, layout.kubeletFlags] : []),
-    ...(isMemberWell ? [] : [etcdSettingsPath(spec), inspection.markers.repair]),
+    ...(swapSources(examined).length > 0 ? [node.layout.kubeletConfig, node.layout.kubeletFlags] : []),
+    ...(isMemberWell ? [] : [etcdSettingsPath(spec, node.layout), inspection.markers.repair]),
   ];
   const logs = [
     ...[...seen.units].flatMap(([unit, status]) => (inspection.isFailing(status) ? [unit] : [])),
     ...tracked.staticPods.filter((pod) => !seen.running.has(pod)),
-    ...(node.master && !isServing(view.etcd) ? [etcdUser(spec)] : []),
+    ...(node.master && !isServing(view.etcd) ? [etcdUser(spec, node.layout)] : []),
   ];
   return { files: [...new Set(files)], logs: [...new Set(logs)] };
 }

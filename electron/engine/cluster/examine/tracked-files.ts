@@ -7,10 +7,10 @@ import {
 } from '../../../../shared/health/baseline.ts';
 import { sizesIn, sizesQuery } from '../../../../shared/health/inspection.ts';
 import type { TrackedFile } from '../../../../shared/health/tracked.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import { type Ask, type Results, VerbFailed } from '../../node/ask.ts';
 import { paths, read, run } from '../../node/verbs.ts';
 import { sha256 } from '../../resources/documents.ts';
+import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 /** The output of a command that may fail for some of its files. If it did not run to its end, nothing must be taken for missing. */
 export function listing(argv: readonly string[]): Ask<string> {
@@ -31,7 +31,7 @@ const configPaths = (files: readonly TrackedFile[]): string[] =>
 /** The requests for a node's baseline and its tracked files. @param more paths whose size is wanted too */
 export const trackedAsks = (files: readonly TrackedFile[], more: readonly string[] = []) =>
   [
-    read(layout.baseline, largestBaseline),
+    read(barqueFiles.baseline, largestBaseline),
     listing(sizesQuery([...files.map(({ path }) => path), ...more])),
     paths(configPaths(files)),
   ] as const;

@@ -1,4 +1,3 @@
-import { layout } from '../../../../shared/model/layout.ts';
 import { causesIn } from '../../../../shared/causes/recognise.ts';
 import { diagnosticLines } from '../../../../shared/causes/diagnostic-lines.ts';
 import {
@@ -12,7 +11,7 @@ import {
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
-import { kubectl } from './kubernetes.ts';
+import { quickKubectl } from './kubernetes.ts';
 import type { Nodes } from './probe.ts';
 
 /** The maximum number of nodes whose logs are read. */
@@ -28,9 +27,9 @@ export type Diagnose = (unmet: readonly string[], signal: AbortSignal) => Promis
 export const diagnoseNodes =
   (master: Node, nodes: Nodes): Diagnose =>
   async (unmet, signal) => {
-    const [said] = await master.ask([run(10, kubectl(...nodeReasonsQuery))], signal);
+    const [said] = await master.ask([run(10, quickKubectl(master.layout, ...nodeReasonsQuery))], signal);
     const conditions = reasonsOf(evidenceOf(said.output, LOOKED_AT), unmet);
-    const journal = [
+    const journal = ({ layout }: Node): string[] => [
       'journalctl',
       '--unit',
       layout.kubeletUnit,
@@ -45,10 +44,8 @@ export const diagnoseNodes =
     const logs = await Promise.all(
       unmet.slice(0, ASKED).map(async (name) => {
         // a host that is off cannot be asked; the cluster's own answer says that it is off
-        const answers = await nodes
-          .get(name)
-          ?.ask([run(10, journal)], signal)
-          .catch(() => undefined);
+        const node = nodes.get(name);
+        const answers = await node?.ask([run(10, journal(node))], signal).catch(() => undefined);
         const log = evidenceOf(answers?.[0].output ?? '', LOOKED_AT);
         const reports = conditions.some((line) => line.startsWith(`${name}: KubeletNotReady`));
         return causesIn(reports ? sinceKubeletStart(log) : log)
@@ -67,7 +64,7 @@ export const diagnosePods =
     const said = await master.ask(
       namespaces
         .flatMap((namespace) => [podReasonsQuery(namespace), warningsQuery(namespace)])
-        .map((query) => run(10, kubectl(...query))),
+        .map((query) => run(10, quickKubectl(master.layout, ...query))),
       signal,
     );
     const printed = await master.ask(
@@ -76,7 +73,7 @@ export const diagnosePods =
         .flatMap((name) =>
           namespaces.flatMap((namespace) =>
             [['--previous'], []].map((of) =>
-              run(10, kubectl('-n', namespace, 'logs', `pod/${name}`, '--all-containers', '--tail=5', ...of)),
+              run(10, quickKubectl(master.layout, '-n', namespace, 'logs', `pod/${name}`, '--all-containers', '--tail=5', ...of)),
             ),
           ),
         ),

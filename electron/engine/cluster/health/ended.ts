@@ -9,9 +9,11 @@ import type { HealthProbe } from './probe.ts';
 export const podsStopped =
   (node: Node, { node: name, components }: Extract<HealthCheck, { name: 'ended' }>): HealthProbe =>
   async (signal) => {
-    const ids = components.map((one) => idsQuery({ namespace: 'kube-system', pod: `${one}-${name}`, container: one }));
+    const ids = components.map((one) =>
+      idsQuery(node.layout, { namespace: 'kube-system', pod: `${one}-${name}`, container: one }),
+    );
     const answers = await node.ask(
-      [...ids, startsQuery].map(({ seconds, argv }) => run(seconds, argv)),
+      [...ids, startsQuery(node.layout)].map(({ seconds, argv }) => run(seconds, argv)),
       signal,
     );
     const starts = answers.at(-1);

@@ -1,4 +1,3 @@
-import { layout } from '../../../../shared/model/layout.ts';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { etcdHashQuery, hashUnmet } from '../../../../shared/cluster/health/etcd-hash.ts';
 import type { Node } from '../../node/node.ts';
@@ -9,6 +8,6 @@ import type { HealthProbe } from './probe.ts';
 export const etcdAgrees =
   (node: Node, { pki }: Extract<HealthCheck, { name: 'etcd-agrees' }>): HealthProbe =>
   async (signal) => {
-    const [answer] = await node.ask([run(30, [`${layout.bin}/etcdctl`, ...etcdHashQuery(pki)])], signal);
+    const [answer] = await node.ask([run(30, [node.layout.etcdctl, ...etcdHashQuery(pki)])], signal);
     return hashUnmet(answer.output);
   };

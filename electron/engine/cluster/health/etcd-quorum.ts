@@ -1,4 +1,3 @@
-import { layout } from '../../../../shared/model/layout.ts';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { etcdUnmet, etcdHealthQuery, etcdMembers } from '../../../../shared/cluster/health/etcd.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
@@ -12,7 +11,7 @@ import type { HealthProbe, Nodes } from './probe.ts';
 export const etcdQuorum =
   (node: Node, { members, pki, despiteNospace }: Extract<HealthCheck, { name: 'etcd-quorum' }>): HealthProbe =>
   async (signal, saw) => {
-    const [answer] = await node.ask([run(10, [`${layout.bin}/etcdctl`, ...etcdHealthQuery(pki)])], signal);
+    const [answer] = await node.ask([run(10, [node.layout.etcdctl, ...etcdHealthQuery(pki)])], signal);
     saw?.((etcdMembers(answer.output) ?? []).map(({ endpoint, health }) => `${endpoint} health=${String(health)}`).join(', '));
     return etcdUnmet(answer.output, members, despiteNospace);
   };

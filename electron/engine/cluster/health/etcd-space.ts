@@ -1,4 +1,3 @@
-import { layout } from '../../../../shared/model/layout.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { etcdctl } from '../../../../shared/cluster/health/etcd.ts';
@@ -10,11 +9,9 @@ import { run } from '../../node/verbs.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
 import type { HealthProbe } from './probe.ts';
 
-const program = `${layout.bin}/etcdctl`;
-
 /** The databases of the members that `query` asks; undefined unless all of them answer. */
 async function databasesOf(node: Node, query: readonly string[], signal: AbortSignal): Promise<EtcdDatabase[] | undefined> {
-  const [answer] = await node.ask([run(20, [program, ...query])], signal);
+  const [answer] = await node.ask([run(20, [node.layout.etcdctl, ...query])], signal);
   return answer.status === 0 ? etcdDatabases(answer.output) : undefined;
 }
 
@@ -36,7 +33,7 @@ export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Health
     if (onlyIfNospace && !isFull(databases)) return [];
     revision ??= databases[0]?.revision ?? '0';
     for (const { endpoint } of databases) {
-      const compaction = [program, ...etcdctl(pki, endpoint), 'compaction', '--physical', revision];
+      const compaction = [node.layout.etcdctl, ...etcdctl(pki, endpoint), 'compaction', '--physical', revision];
       const [{ status, errors }] = await node.ask([run(10, compaction)], signal);
       if (status === 0 || errors.includes('required revision has been compacted')) continue;
       const reason = errors.includes('deadline exceeded') ? undefined : evidenceOf(errors).at(-1);
@@ -58,6 +55,6 @@ export const etcdDisarmed =
     if (quota !== undefined && !fitsQuota(size, quota)) throw new ProblemError(problem('etcd.still-full', { size, quota }));
     saw?.(databases.map((database) => `${database.endpoint} dbSize=${database.size}`).join(', '));
     if (!isFull(databases)) return [];
-    await node.ask([run(10, [program, ...etcdctl(pki), 'alarm', 'disarm'])], signal);
+    await node.ask([run(10, [node.layout.etcdctl, ...etcdctl(pki), 'alarm', 'disarm'])], signal);
     return [unmet('etcd-alarm', 'NOSPACE')];
   };

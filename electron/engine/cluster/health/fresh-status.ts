@@ -1,4 +1,3 @@
-import { layout } from '../../../../shared/model/layout.ts';
 import { unmet, bounded } from '../../../../shared/problems/unmet.ts';
 import { hasReported, heartbeatsOf, type KubeletSample } from '../../../../shared/cluster/health/nodes-ready.ts';
 import type { ReadyPod } from '../../../../shared/cluster/health/pods-ready.ts';
@@ -6,8 +5,9 @@ import type { HealthCheckHost } from '../../../../shared/plan/resources/health-c
 import { concurrently } from '../../util/concurrently.ts';
 import type { Node } from '../../node/node.ts';
 import { run, units } from '../../node/verbs.ts';
-import { ctr, tasksQuery } from '../../resources/running-containers.ts';
+import { tasksQuery } from '../../resources/running-containers.ts';
 import type { Nodes } from './probe.ts';
+import { ctr } from '../../../../shared/model/host-layout.ts';
 
 // After a shutdown or a restore the API shows nodes and pods as they were before, until their kubelets report. The hosts tell which is which.
 
@@ -19,7 +19,7 @@ type KubeletTimes = Pick<KubeletSample, 'started' | 'now'> | undefined;
 
 async function kubeletTimes(node: Node | undefined, signal: AbortSignal): Promise<KubeletTimes> {
   if (!node) return undefined;
-  const [[unit], clock] = await node.ask([units([layout.kubeletUnit]), run(10, ['date', '+%s'])], signal);
+  const [[unit], clock] = await node.ask([units([node.layout.kubeletUnit]), run(10, ['date', '+%s'])], signal);
   const now = Number.parseInt(clock.output, 10);
   return unit?.active !== 'active' || unit.since === undefined || Number.isNaN(now) ? undefined : { started: unit.since, now };
 }
@@ -63,9 +63,11 @@ export class KubeletReports {
 /** The ids of the containers that run on a host; none if it does not tell. */
 async function runningOn(node: Node | undefined, signal: AbortSignal): Promise<ReadonlySet<string>> {
   if (!node) return new Set();
-  const [found] = await node.ask([run(tasksQuery.seconds, tasksQuery.argv)], signal);
+  const { seconds, argv } = tasksQuery(node.layout);
+  const [found] = await node.ask([run(seconds, argv)], signal);
   // slower, but it also knows them if the site has moved containerd's state
-  const [{ output }] = found.status === 0 ? [found] : await node.ask([run(15, ctr('tasks', 'ls', '--quiet'))], signal);
+  const [{ output }] =
+    found.status === 0 ? [found] : await node.ask([run(15, ctr(node.layout, 'tasks', 'ls', '--quiet'))], signal);
   return new Set(output.match(/[0-9a-f]{64}$/gm));
 }
 

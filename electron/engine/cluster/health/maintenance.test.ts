@@ -3,6 +3,7 @@ import type { HealthCheck } from '../../../../shared/plan/resources/health-check
 import { apiServerServes, kubeletServes } from '../../../../shared/operations/planner/serving.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { healthProbeOf } from './health-check.ts';
+import { barqueLayout } from '../../../../shared/model/layout.ts';
 
 const { signal } = new AbortController();
 let node: MemoryNode;
@@ -106,15 +107,15 @@ describe("etcd's leadership", () => {
 describe('the certificate that a server shows', () => {
   test('is correct if it is accepted as the only trusted one, even if the request is then refused', async () => {
     node.run = () => ({ status: 0, output: 'ok' });
-    expect(await look(apiServerServes('https://10.0.0.11:6443'))).toEqual([]);
+    expect(await look(apiServerServes(barqueLayout, 'https://10.0.0.11:6443'))).toEqual([]);
     for (const why of ['Unauthorized', 'the server has asked for the client to provide credentials']) {
       node.run = () => ({ status: 1, errors: `error: You must be logged in to the server (${why})\n` });
-      expect(await look(kubeletServes('10.0.0.11'))).toEqual([]);
+      expect(await look(kubeletServes(barqueLayout, '10.0.0.11'))).toEqual([]);
     }
   });
 
   test('is requested with an invalid token: without one kubectl would ask for a user name', () => {
-    expect(kubeletServes('10.0.0.11').query).toContain('--token=none');
+    expect(kubeletServes(barqueLayout, '10.0.0.11').query).toContain('--token=none');
   });
 
   test('is wrong if the server shows another one', async () => {
@@ -122,6 +123,8 @@ describe('the certificate that a server shows', () => {
       status: 1,
       errors: 'tls: failed to verify certificate: x509: certificate signed by unknown authority\n',
     });
-    expect((await look(apiServerServes('https://10.0.0.11:6443'))).join()).toMatch(/^not-served: .*apiserver.crt: .*x509/);
+    expect((await look(apiServerServes(barqueLayout, 'https://10.0.0.11:6443'))).join()).toMatch(
+      /^not-served: .*apiserver.crt: .*x509/,
+    );
   });
 });

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { layout } from '../../../../shared/model/layout.ts';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
 import {
@@ -11,7 +10,7 @@ import {
 import type { Node } from '../../node/node.ts';
 import { put, run } from '../../node/verbs.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
-import { kubectl } from './kubernetes.ts';
+import { quickKubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
 import type { Diagnose } from './diagnose.ts';
 
@@ -25,7 +24,7 @@ export function serversReady(
   return {
     look: async (signal) => {
       const answers = await node.ask(
-        servers.map((server) => run(10, kubectl('--server', server, 'get', '--raw', ...page))),
+        servers.map((server) => run(10, quickKubectl(node.layout, '--server', server, 'get', '--raw', ...page))),
         signal,
       );
       errors = answers.map((answer) => answer.errors).join('\n');
@@ -59,7 +58,7 @@ export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name
 
 /** This host's member is not the leader; if it is, the leadership is moved to another member. */
 export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name: 'follows' }>): HealthProbe {
-  const etcdctl = `${layout.bin}/etcdctl`;
+  const etcdctl = node.layout.etcdctl;
   return async (signal) => {
     const [one, all] = await node.ask(
       [run(10, [etcdctl, ...etcdOwnStatusQuery(pki)]), run(10, [etcdctl, ...etcdStatusQuery(pki)])],

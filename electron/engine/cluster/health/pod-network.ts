@@ -1,4 +1,3 @@
-import { layout } from '../../../../shared/model/layout.ts';
 import type { HealthCheck } from '../../../../shared/plan/resources/health-check.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
 import { namespacesQuery, testPodManifest, testNamespaces, testedNodes } from '../../../../shared/cluster/health/pod-network.ts';
@@ -6,9 +5,10 @@ import { podsNotReady, podsQuery, readyPods } from '../../../../shared/cluster/h
 import type { Node } from '../../node/node.ts';
 import { put, run } from '../../node/verbs.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
-import { kubectl, watchPod } from './kubernetes.ts';
+import { quickKubectl, watchPod } from './kubernetes.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
 import { type Diagnose, diagnosePods } from './diagnose.ts';
+import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 /** Runs a pod on every node until each has reached every other pod, DNS and a service; then removes them. */
 export function podNetwork(
@@ -17,14 +17,14 @@ export function podNetwork(
   hosts: Nodes = new Map(),
 ): { look: HealthProbe; why: Diagnose; done: (signal: AbortSignal) => Promise<void> } {
   const proven = nodes.slice(0, testedNodes);
-  const path = `${layout.manifests}/proof.yaml`;
+  const path = `${barqueFiles.manifests}/proof.yaml`;
   let namespaces: ReturnType<typeof testNamespaces> | undefined;
   let applied = false;
   let watching: ReturnType<typeof watchPod> = [];
   return {
     look: async (signal, saw) => {
       if (namespaces === undefined) {
-        const [listed] = await node.ask([run(10, kubectl(...namespacesQuery))], signal);
+        const [listed] = await node.ask([run(10, quickKubectl(node.layout, ...namespacesQuery))], signal);
         if (listed.status !== 0) return [unmet('api-silent')];
         namespaces = testNamespaces(listed.output);
       }
@@ -32,20 +32,23 @@ export function podNetwork(
       if (!applied) {
         const factor = Math.max(node.pace.factor, ...[...hosts.values()].map(({ pace }) => pace.factor));
         const manifest = Buffer.from(testPodManifest(proven, image, dnsDomain, factor, namespace));
-        const [, answer] = await node.ask([put(path, 0o600, manifest, 'own'), run(20, kubectl('apply', '-f', path))], signal);
+        const [, answer] = await node.ask(
+          [put(path, 0o600, manifest, 'own'), run(20, quickKubectl(node.layout, 'apply', '-f', path))],
+          signal,
+        );
         if (answer.status !== 0) return [evidenceOf(answer.errors, 1)[0] ?? 'kubectl apply failed'];
         applied = true;
       }
       if (!node.pace.isSlow) await node.ask(watching, signal);
-      const [pods] = await node.ask([run(10, kubectl(...podsQuery(namespace)))], signal);
+      const [pods] = await node.ask([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
       if (pods.status !== 0) return [unmet('api-silent')];
       saw?.(`${namespace}: ${readyPods(pods.output)}`);
       const waiting = podsNotReady(pods.output);
       const missing = proven.length - pods.output.trim().split('\n').length;
       if (waiting.length === 0 && missing === 0) return [];
-      watching = watchPod(namespace, pods.output, waiting);
+      watching = watchPod(node.layout, namespace, pods.output, waiting);
       const [logs] = await node.ask(
-        [run(10, kubectl('-n', namespace, 'logs', '-l', 'app=barque-proof', '--tail=1', '--prefix'))],
+        [run(10, quickKubectl(node.layout, '-n', namespace, 'logs', '-l', 'app=barque-proof', '--tail=1', '--prefix'))],
         signal,
       );
       const unreached = evidenceOf(logs.output, testedNodes)
@@ -58,7 +61,10 @@ export function podNetwork(
     done: async (signal) => {
       if (namespaces === undefined) return;
       const names = [namespaces.next, ...namespaces.earlier];
-      await node.ask([run(30, kubectl('delete', 'namespace', ...names, '--ignore-not-found', '--wait=false'))], signal);
+      await node.ask(
+        [run(30, quickKubectl(node.layout, 'delete', 'namespace', ...names, '--ignore-not-found', '--wait=false'))],
+        signal,
+      );
     },
   };
 }

@@ -13,7 +13,7 @@ import { bounded, unmet } from '../../../../shared/problems/unmet.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import type { Diagnose } from './diagnose.ts';
-import { kubectl } from './kubernetes.ts';
+import { quickKubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
 
 /** The workloads that a drain has evicted from a node have as many Ready pods as before it. */
@@ -23,12 +23,12 @@ export function workloadsAvailable(
 ): { readonly look: HealthProbe; readonly why: Diagnose } {
   let waiting: readonly WorkloadPod[] = [];
   const look: HealthProbe = async (signal) => {
-    const [noted] = await master.ask([run(15, kubectl(...evictedQuery(node)))], signal);
+    const [noted] = await master.ask([run(15, quickKubectl(master.layout, ...evictedQuery(node)))], signal);
     if (noted.status !== 0) return [unmet('api-silent')];
     const before = evictedIn(noted.output, Date.now());
     if (Object.keys(before).length === 0) return [];
     const [listed, desired] = await master.ask(
-      [run(60, kubectl(...workloadPodsQuery)), run(60, kubectl(...desiredReplicasQuery))],
+      [run(60, quickKubectl(master.layout, ...workloadPodsQuery)), run(60, quickKubectl(master.layout, ...desiredReplicasQuery))],
       signal,
     );
     if (listed.status !== 0 || desired.status !== 0) return [unmet('api-silent')];

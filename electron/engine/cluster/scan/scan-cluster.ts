@@ -1,16 +1,16 @@
-import { layout } from '../../../../shared/model/layout.ts';
 import type { ClusterSpec, NodeSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { networkOf } from '../../../../shared/components/chosen.ts';
 import { evaluated, type ScannedPlaces, scannedFiles, type Seen } from '../../../../shared/cluster/scan/items.ts';
 import { flagsInEnvironment, flagsOf, kubeletConfigurationOf } from '../../../../shared/cluster/scan/read.ts';
 import type { Scan, ScannedListener } from '../../../../shared/cluster/scan/scan.ts';
-import { etcdFiles } from '../../../../shared/spec/etcd-files.ts';
 import { apiPort, resolveNode } from '../../../../shared/spec/resolve.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
 import type { Node } from '../../node/node.ts';
 import { paths, type PathState, read } from '../../node/verbs.ts';
 import { type Listening, scanListener } from './listener.ts';
+import { manifestPath } from '../../../../shared/model/host-layout.ts';
+import { etcdFilesOn } from '../../../../shared/spec/etcd-files.ts';
 
 /** In bytes; a manifest has a few thousand. */
 const LARGEST = 256 * 1024;
@@ -26,7 +26,7 @@ export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: Abort
     return node === undefined ? [] : [{ row, node }];
   });
   const found = await concurrently(nodes, Math.max(1, nodes.length), async ({ row, node }) => ({
-    items: evaluated(await look(spec, row, node, signal), placesOn(spec, row)),
+    items: evaluated(await look(spec, row, node, signal), placesOn(spec, row, node)),
     listeners: await listenersOf(spec, row, node, signal),
   }));
   return {
@@ -37,21 +37,22 @@ export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: Abort
   };
 }
 
-const placesOn = (spec: ClusterSpec, row: NodeSpec): ScannedPlaces => ({
+const placesOn = (spec: ClusterSpec, row: NodeSpec, { layout }: Node): ScannedPlaces => ({
+  layout,
   etcdData: resolveNode(spec, row).storage.etcd,
   cni: `/etc/cni/net.d/${networkOf(spec.network.plugin).configuration}`,
 });
 
 async function look(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<Seen> {
   const { master } = resolveNode(spec, row);
-  const { etcdData, cni } = placesOn(spec, row);
-  const wanted = [...scannedFiles, etcdData, cni];
+  const { layout, etcdData, cni } = placesOn(spec, row, node);
+  const wanted = [...scannedFiles(layout), etcdData, cni];
   const [states, kubelet, environment, ...manifests] = await node.ask(
     [
       paths(wanted),
-      read('/var/lib/kubelet/config.yaml', LARGEST),
-      read(etcdFiles(spec).environment, LARGEST),
-      ...programs.map((name) => read(`${layout.staticPods}/${name}.yaml`, LARGEST)),
+      read(layout.kubeletConfig, LARGEST),
+      read(etcdFilesOn(spec, layout).environment, LARGEST),
+      ...programs.map((name) => read(manifestPath(layout, name), LARGEST)),
     ] as const,
     signal,
   );

@@ -1,5 +1,4 @@
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import { isChainWorth, type Load } from '../../../../shared/bundle/distribution/worth.ts';
 import type { SiteNode } from '../../../../shared/cluster/site.ts';
 import type { Fleet } from '../fleet.ts';
@@ -12,6 +11,7 @@ import { isPlainUser } from './hop-documents.ts';
 import { relays, stored } from './relay-verbs.ts';
 import { ChainSupply, type Supply } from './supply.ts';
 import type { Member } from './transfer.ts';
+import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 /** A distribution of verified blobs to hosts of this run. */
 export interface Distribution {
@@ -35,7 +35,7 @@ export async function startSupply(
   const members = new Map(nodes.flatMap((host) => toMemberEntry(host, fleet.nodes.get(host.name))));
   await Promise.all(
     [...members].map(async ([name, { node, user }]) => {
-      const requests = [relays(user), stored(), content(layout.containerdSocket)] as const;
+      const requests = [relays(user), stored(), content(node.layout.containerdSocket)] as const;
       // hosts that do not answer are left out; their steps will report why
       const answers = await node.ask(requests, signal).catch(() => undefined);
       if (!answers || !isPlainUser(user)) return;
@@ -82,7 +82,7 @@ async function shouldRelay(mode: ClusterSpec['distribution'], load: Load, node: 
 
 /** Measures the seconds for sending this many bytes from the operator's machine to a host. */
 async function measureUpload(bytes: number, node: Node, signal: AbortSignal): Promise<number> {
-  const path = `${layout.run}/line`;
+  const path = `${barqueFiles.run}/line`;
   const from = performance.now();
   await node.ask([put(path, 0o600, Buffer.alloc(bytes), 'own'), remove(path, 'own')], signal);
   return (performance.now() - from) / 1000;

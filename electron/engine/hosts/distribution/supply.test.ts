@@ -4,6 +4,7 @@ import type { Node } from '../../node/node.ts';
 import { ChainSupply } from './supply.ts';
 import type { Member } from './transfer.ts';
 import { Pace } from '../../node/pace.ts';
+import { barqueLayout } from '../../../../shared/model/layout.ts';
 
 const { signal } = new AbortController();
 const hex = (digit: string) => digit.repeat(64);
@@ -56,6 +57,7 @@ function fakeHosts(names: readonly string[], failures: Readonly<Record<string, r
     };
     return {
       host,
+      layout: barqueLayout,
       pace: new Pace(),
       close: () => undefined,
       ask: async (requests) => {

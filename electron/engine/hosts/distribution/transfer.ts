@@ -1,6 +1,5 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type Chain, operatorBytes } from '../../../../shared/bundle/distribution/chain.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import type { Payload } from '../../node/ask.ts';
 import type { Node } from '../../node/node.ts';
 import { put } from '../../node/verbs.ts';
@@ -8,6 +7,7 @@ import type { Blobs } from '../../resources/context.ts';
 import type { KeyPair } from '../../ssh/ssh-key-pair.ts';
 import { type Hop, itemList, knownHosts, sshConfig } from './hop-documents.ts';
 import { relay, type RelayEnd } from './relay-verbs.ts';
+import { barqueFiles } from '../../../../shared/model/layout.ts';
 
 /** A host that can be part of a relay chain. */
 export interface Member extends Hop {
@@ -79,7 +79,7 @@ async function runRelay(
   const link = chain.links[index];
   const [self, previous, next] = [index, index - 1, index + 1].map((i) => members.get(chain.links[i]?.host ?? ''));
   if (!link || !self) throw new Error(`the chain names ${link?.host ?? 'nobody'}, which is not a member`);
-  const directory = `${layout.run}/relay.${token}`;
+  const directory = `${barqueFiles.run}/relay.${token}`;
   const file = (name: string, text: string) => put(`${directory}/${name}`, 0o600, Buffer.from(text), 'own');
   const hop = next
     ? [file('key', key.private), file('known_hosts', knownHosts(next)), file('config', sshConfig(next, directory))]

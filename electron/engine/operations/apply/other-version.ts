@@ -11,8 +11,8 @@ import { run } from '../../node/verbs.ts';
 export async function refuseOtherVersion({ spec, masters }: Site, { nodes }: Fleet, signal: AbortSignal): Promise<void> {
   const recorded = spec.kubernetes.version;
   const found = await Promise.all(
-    masters.map(async ({ name: host }) => {
-      const [answer] = (await nodes.get(host)?.ask([run(15, controlPlaneQuery)], signal)) ?? [];
+    masters.map(async ({ name: host, layout }) => {
+      const [answer] = (await nodes.get(host)?.ask([run(15, controlPlaneQuery(layout))], signal)) ?? [];
       const runs = controlPlaneVersionsIn(answer?.output ?? '').findLast((version) => version !== recorded);
       return runs === undefined ? [] : [problem('upgrade.unfinished', { runs, recorded }, { host })];
     }),

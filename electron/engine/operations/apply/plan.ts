@@ -177,7 +177,7 @@ export async function prepareDeployment(
     },
     membersWith: async (member) => {
       const master = fleet.nodes.get(site.first.name);
-      return master && membersWith(member, master, etcdClientPkiOf(spec), signal);
+      return master && membersWith(member, master, etcdClientPkiOf(spec, master.layout), signal);
     },
   });
 
@@ -193,7 +193,7 @@ export async function prepareDeployment(
     ...asked.diffs,
     ...(await compare({ ...plan, steps: plan.steps.filter(({ id }) => !asked.diffs.has(id)) })),
   ]);
-  const ofHealth = healthWarnings(health, asked, { isResumed: false, protectsEdits: options.edits === undefined });
+  const ofHealth = healthWarnings(health, { ...asked, site }, { isResumed: false, protectsEdits: options.edits === undefined });
   const conflicts = await objectConflicts(site, [...diffs.values()].flat(), fleet, signal);
   if (conflicts.length > 0) options.blocked?.(conflicts);
   throwAll(conflicts.map((f) => f.problem));

@@ -9,7 +9,7 @@ import type { FaultName, FaultResource } from '../../../../shared/plan/resources
 import { type Problem, problem, ProblemError, throwAll } from '../../../../shared/problems/problem.ts';
 import { unmet } from '../../../../shared/problems/unmet.ts';
 import { adminCredentials, type Monitor, startMonitor } from '../../cluster/availability/monitor.ts';
-import { kubectl } from '../../cluster/health/kubernetes.ts';
+import { quickKubectl } from '../../cluster/health/kubernetes.ts';
 import type { Nodes } from '../../cluster/health/probe.ts';
 import { holdersOf } from '../../cluster/health/single-vip.ts';
 import type { Node } from '../../node/node.ts';
@@ -127,7 +127,7 @@ export class Drill implements RunExtension {
     const from = setup.senders.find((name) => name !== victim.name);
     const sender = setup.nodes.find(({ name }) => name === from);
     if (!sender) throw new Error('a drill needs three masters');
-    const [addresses] = await master.ask([run(15, kubectl(...addressesQuery(setup.namespace)))], signal);
+    const [addresses] = await master.ask([run(15, quickKubectl(master.layout, ...addressesQuery(setup.namespace)))], signal);
     const probes = probesOf(setup, sender, victim, addresses.output);
     const samples = new Map(probes.map(({ id }) => [id, new Array<TimedSample>()]));
     const admin = await adminCredentials(master, signal);

@@ -1,6 +1,5 @@
 import { etcdOwnStatusQuery, etcdStates } from '../../../../shared/cluster/health/etcd-leader.ts';
 import { keepalivedContainer } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import {
   type Breakage,
   frozen,
@@ -16,8 +15,9 @@ import type { Nodes } from '../../cluster/health/probe.ts';
 import { holdersOf } from '../../cluster/health/single-vip.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import { ctr, idsQuery, runningOf, startsQuery } from '../../resources/running-containers.ts';
+import { idsQuery, runningOf, startsQuery } from '../../resources/running-containers.ts';
 import { keepalivedRun } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
+import { ctr } from '../../../../shared/model/host-layout.ts';
 
 const endpointHostPids = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
 
@@ -29,8 +29,13 @@ export async function victimOf(
   signal: AbortSignal,
 ): Promise<DrillNode> {
   const [holder] = setup.vip === undefined ? [] : await holdersOf(nodes, hosts, setup.vip, signal);
-  const query = run(10, [`${layout.bin}/etcdctl`, ...etcdOwnStatusQuery(setup.etcd.pki)]);
-  const states = await Promise.all(hosts.map(async (host) => (await nodes.get(host)?.ask([query], signal))?.[0].output ?? ''));
+  const query = ({ layout }: Node) => run(10, [layout.etcdctl, ...etcdOwnStatusQuery(setup.etcd.pki)]);
+  const states = await Promise.all(
+    hosts.map(async (host) => {
+      const node = nodes.get(host);
+      return (await node?.ask([query(node)], signal))?.[0].output ?? '';
+    }),
+  );
   const leader = hosts.find((_, at) => etcdStates(states[at] ?? '')?.[0]?.leads);
   const ranked = [holder, leader, ...hosts].filter((host) => host !== undefined);
   const special: Partial<Record<FaultName, readonly (string | undefined)[]>> = {
@@ -60,9 +65,14 @@ export async function breakagesOf(
     return pids.slice(0, 100);
   };
   const inStaticPod = async (container: string): Promise<number[]> => {
-    const { seconds, argv } = idsQuery({ namespace: 'kube-system', pod: `${container}-${victim.hostname}`, container });
-    const [running] = runningOf(...(await node.ask([run(seconds, argv), run(startsQuery.seconds, startsQuery.argv)], signal)));
-    return found(running ? (await node.ask([run(15, ctr('tasks', 'ps', running.id))], signal))[0].output : '');
+    const { seconds, argv } = idsQuery(node.layout, {
+      namespace: 'kube-system',
+      pod: `${container}-${victim.hostname}`,
+      container,
+    });
+    const starts = startsQuery(node.layout);
+    const [running] = runningOf(...(await node.ask([run(seconds, argv), run(starts.seconds, starts.argv)], signal)));
+    return found(running ? (await node.ask([run(15, ctr(node.layout, 'tasks', 'ps', running.id))], signal))[0].output : '');
   };
   const withoutVip = async (): Promise<Breakage[]> => {
     const { vip, endpointHosts } = setup;
@@ -78,7 +88,7 @@ export async function breakagesOf(
     case 'etcd-member':
     case 'etcd-leader': {
       if (setup.etcd.isStacked) return [frozen(await inStaticPod('etcd'))];
-      const [unit] = await node.ask([run(15, ['systemctl', 'show', '--property=MainPID', layout.etcdUnit])], signal);
+      const [unit] = await node.ask([run(15, ['systemctl', 'show', '--property=MainPID', node.layout.etcdUnit])], signal);
       return [frozen(found(unit.output))];
     }
     case 'keepalived':

@@ -18,7 +18,7 @@ import { clusterMaterial, saveMaterial } from '../../cluster/material/cluster-ma
 import { run } from '../../node/verbs.ts';
 import { describe } from '../../secrets/pki/inspect.ts';
 import { savedAuthorities } from '../../secrets/pki/authorities.ts';
-import { kubectl } from '../../cluster/health/kubernetes.ts';
+import { quickKubectl } from '../../cluster/health/kubernetes.ts';
 import { isClusterSecret } from '../../secrets/vault.ts';
 import { isBegun, saveRecord } from '../../workspace/record.ts';
 import { adoptCluster, type Workspace } from '../../workspace/workspace.ts';
@@ -203,7 +203,8 @@ function refuseMisnamed(applied: ClusterSpec, given: ClusterSpec): void {
 
 /** @throws {ProblemError} `recover.other-spec` where the cluster's own configuration says something else than the spec */
 async function refuseOther(site: Site, { nodes }: Fleet, signal: AbortSignal): Promise<void> {
-  const [answer] = (await nodes.get(site.first.name)?.ask([run(10, kubectl(...uploadedQuery))], signal)) ?? [];
+  const [answer] =
+    (await nodes.get(site.first.name)?.ask([run(10, quickKubectl(site.first.layout, ...uploadedQuery))], signal)) ?? [];
   const other = otherThanUploaded(site, site.first, answer?.output ?? '') ?? [];
   if (other.length > 0) throw new ProblemError(problem('recover.other-spec', { differences: other }));
 }

@@ -100,7 +100,7 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     bundle: noBundle,
     secrets: reach.secrets,
     accepted: [],
-    warnings: healthWarnings(health, { plan, diffs }, { isResumed: isMade, protectsEdits: false }),
+    warnings: healthWarnings(health, { plan, diffs, site }, { isResumed: isMade, protectsEdits: false }),
   };
   const outline = { leaves, begun: begun?.made ? begun.begun : undefined, manner, unreached: fleet.unreachable };
   return {

@@ -1,5 +1,4 @@
 import { declaredHosts, networkOf } from '../../../../shared/components/chosen.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import { ProblemError } from '../../../../shared/problems/problem.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { resolveNode } from '../../../../shared/spec/resolve.ts';
@@ -8,16 +7,17 @@ import type { Fleet } from '../../hosts/fleet.ts';
 import { probe } from '../../node/facts.ts';
 import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
-import { kubectl } from '../../cluster/health/kubernetes.ts';
+import { quickKubectl } from '../../cluster/health/kubernetes.ts';
 import { probeQueryOf } from '../../cluster/survey/survey.ts';
 import { printable } from '../../../runtime/printable.ts';
 import type { Part } from './fit.ts';
+import { barqueFiles } from '../../../../shared/model/layout.ts';
 
-const units = [
+const unitsOn = ({ layout }: Node): string[] => [
   layout.kubeletUnit,
   layout.containerdUnit,
   layout.etcdUnit,
-  layout.registryUnit,
+  barqueFiles.registryUnit,
   ...declaredHosts.flatMap((hosts) => hosts.units),
 ];
 /** The lines of each log, fewer if there are many hosts. */
@@ -48,6 +48,7 @@ export async function partsFromHosts(spec: ClusterSpec, fleet: Fleet, signal: Ab
     const facts = await ifAny(probe(node, query, signal), signal);
     if (facts !== undefined)
       parts.push({ path: `hosts/${host}/facts.json`, text: `${JSON.stringify(facts, undefined, 2)}\n`, isLog: false });
+    const units = unitsOn(node);
     const asked = [...units.map((unit) => log(count, '--unit', unit)), log(count, '--dmesg'), podLogs(count, spec)];
     const answers = await answersOf(node, asked, signal);
     answers.forEach((output, index) => {
@@ -64,9 +65,9 @@ async function fromMaster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal):
     const [nodes = '', pods = '', events = ''] = await answersOf(
       node,
       [
-        run(patience, kubectl('get', 'nodes', '--output', 'wide')),
-        run(patience, kubectl('get', 'pods', '--all-namespaces', '--output', 'wide')),
-        run(patience, kubectl('get', 'events', '--all-namespaces', '--sort-by', '.lastTimestamp')),
+        run(patience, quickKubectl(node.layout, 'get', 'nodes', '--output', 'wide')),
+        run(patience, quickKubectl(node.layout, 'get', 'pods', '--all-namespaces', '--output', 'wide')),
+        run(patience, quickKubectl(node.layout, 'get', 'events', '--all-namespaces', '--sort-by', '.lastTimestamp')),
       ],
       signal,
     );

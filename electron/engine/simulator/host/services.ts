@@ -94,7 +94,7 @@ function findStartError(machine: Machine, name: string, program: string): string
   if (machine.swapKib > 0)
     return '"command failed" err="failed to run Kubelet: running with swap on is not supported, please disable swap"\n';
   // a running kubelet tolerates an expired certificate, but a new one does not start with it, and neither do its static pods
-  return hasExpired(machine, readExpiry(machine, kubeletClient))
+  return hasExpired(machine, readExpiry(machine, kubeletClient(layout)))
     ? '"command failed" err="failed to run Kubelet: unable to load bootstrap kubeconfig: stat /etc/kubernetes/bootstrap-kubelet.conf: no such file or directory"\n'
     : undefined;
 }

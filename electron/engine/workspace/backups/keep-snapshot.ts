@@ -3,7 +3,7 @@ import { z } from 'zod';
 import type { BackupResource } from '../../../../shared/plan/resources/backup.ts';
 import { kubeSystemOf } from '../../../../shared/operations/planner/snapshot/steps.ts';
 import type { FoundCluster } from '../../../../shared/operations/operation.ts';
-import { type Backup, nameAt, secondsFor, timeOf, etcdutl } from '../../../../shared/cluster/backups/backup.ts';
+import { type Backup, nameAt, secondsFor, timeOf } from '../../../../shared/cluster/backups/backup.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { jsonIn } from '../../../../shared/model/text/json.ts';
 import { unusable } from '../../util/durable-file.ts';
@@ -86,7 +86,7 @@ async function saveSnapshot(
       new ProblemError(problem('backup.damaged', { path }, { host: node.host, evidence }));
     if (entry?.type !== 'file') throw damaged([]);
     const [status] = await node.ask(
-      [run(secondsFor(entry.size, 300), [etcdutl, 'snapshot', 'status', path, '-w', 'json'])],
+      [run(secondsFor(entry.size, 300), [node.layout.etcdutl, 'snapshot', 'status', path, '-w', 'json'])],
       signal,
     );
     // clusters deployed by an earlier Barque have no etcdutl

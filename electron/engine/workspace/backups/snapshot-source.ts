@@ -5,8 +5,8 @@ import {
 } from '../../../../shared/cluster/control-plane-versions.ts';
 import { etcdViewOf } from '../../../../shared/cluster/etcd-answers.ts';
 import { etcdOwnStatusQuery } from '../../../../shared/cluster/health/etcd-leader.ts';
-import { layout } from '../../../../shared/model/layout.ts';
 import type { EtcdView } from '../../../../shared/model/observed.ts';
+import { manifestPath } from '../../../../shared/model/host-layout.ts';
 import { isScheduled } from '../../../../shared/cluster/backups/backup.ts';
 import { etcdClientPkiOf } from '../../../../shared/operations/planner/etcd.ts';
 import type { BackupResource } from '../../../../shared/plan/resources/backup.ts';
@@ -25,7 +25,6 @@ export interface SnapshotSource {
 }
 
 const TIMEOUT_SECONDS = 15;
-const manifests = controlPlanePods.map((pod) => `${layout.staticPods}/${pod}.yaml`);
 
 /** @param node the master that has the snapshot. @param others the other masters; one that is lost meanwhile is left out */
 export async function sourceOf(
@@ -35,19 +34,21 @@ export async function sourceOf(
   others: readonly Node[],
   signal: AbortSignal,
 ): Promise<SnapshotSource> {
+  const { layout } = node;
+  const manifests = controlPlanePods.map((pod) => manifestPath(layout, pod));
   const queriedAt = Date.now();
   const [clock, ownImages, status, mtime] = await node.ask(
     [
       run(TIMEOUT_SECONDS, ['date', '+%s']),
-      run(TIMEOUT_SECONDS, controlPlaneQuery),
-      run(TIMEOUT_SECONDS, [`${layout.bin}/etcdctl`, ...etcdOwnStatusQuery(etcdClientPkiOf(spec))]),
+      run(TIMEOUT_SECONDS, controlPlaneQuery(layout)),
+      run(TIMEOUT_SECONDS, [layout.etcdctl, ...etcdOwnStatusQuery(etcdClientPkiOf(spec, layout))]),
       run(TIMEOUT_SECONDS, ['date', '-r', path, '+%s']),
     ],
     signal,
   );
   const queryImages = async (master: Node): Promise<string> => {
     try {
-      return (await master.ask([run(TIMEOUT_SECONDS, controlPlaneQuery)], signal))[0].output;
+      return (await master.ask([run(TIMEOUT_SECONDS, controlPlaneQuery(master.layout))], signal))[0].output;
     } catch (error) {
       if (error instanceof ProblemError) return '';
       throw error;

@@ -1,4 +1,3 @@
-import { manifestPath } from '../../../health/tracked.ts';
 import type { Followed } from '../../../cluster/changeable.ts';
 import type { FileResource } from '../../../plan/resources/file.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
@@ -18,6 +17,8 @@ import { atFirst } from './encryption.ts';
 import { etcdFlags } from './etcd.ts';
 import { renamedLeaves } from './renamed-leaves.ts';
 import { documents, kubeletSeconds, patches, writtenByKubeadm } from './written-by-kubeadm.ts';
+import { layout } from '../../../model/layout.ts';
+import { manifestPath } from '../../../model/host-layout.ts';
 
 interface Component {
   /** Its static pod, and what kubeadm calls it in a command and in ClusterConfiguration. */
@@ -94,7 +95,7 @@ function restarted(site: Site, node: SiteNode, changed: readonly Component[], ce
   const pods: StaticPodsResource['pods'] = [
     ...changed.map((component) => ({
       component: component.pod,
-      watch: [documents, manifestPath(component.pod), ...(component === apiServer ? read : [])],
+      watch: [documents, manifestPath(layout, component.pod), ...(component === apiServer ? read : [])],
       flags: flagsOf(site, component.section),
     })),
     ...(read.length > 0 && !changed.includes(apiServer) ? [{ component: apiServer.pod, watch: read }] : []),

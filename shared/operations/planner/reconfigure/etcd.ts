@@ -1,5 +1,5 @@
-import { manifestPath } from '../../../health/tracked.ts';
 import { layout } from '../../../model/layout.ts';
+import { manifestPath } from '../../../model/host-layout.ts';
 import { initialCluster } from '../../../cluster/health/etcd-members.ts';
 import type { FileResource } from '../../../plan/resources/file.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
@@ -33,7 +33,7 @@ export function etcdFlags(site: Site, node: SiteNode): Resource[] {
     patches,
     stackedEtcdDocuments(site, node),
     writtenByKubeadm('etcd', ['etcd', 'local'], documents),
-    { ...staticPods(node, [{ component: 'etcd', watch: [documents, manifestPath('etcd')] }]), kubeletSeconds },
+    { ...staticPods(node, [{ component: 'etcd', watch: [documents, manifestPath(layout, 'etcd')] }]), kubeletSeconds },
   ];
 }
 

@@ -41,7 +41,7 @@ export function kubeletConfigWritten({ master }: SiteNode, since: string): Comma
  */
 export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] {
   const { spec } = site;
-  const serves = kubeletServing(spec);
+  const serves = kubeletServing(spec, layout);
   const leaves = renamedLeaves(site);
   return nodes.map((node, i) => {
     const certificate = of(leaves, node, 'kubelet').flatMap(filesOf);

@@ -1,5 +1,5 @@
-import { manifestPath } from '../../../health/tracked.ts';
 import { layout } from '../../../model/layout.ts';
+import { manifestPath } from '../../../model/host-layout.ts';
 import type { CommandResource } from '../../../plan/resources/command.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import { patchDirectory } from '../../../templates/kubeadm.ts';
@@ -21,8 +21,8 @@ export const writtenByKubeadm = (pod: string, phase: readonly string[], from = d
   kind: 'command',
   unit: unitOf(pod),
   argv: [`${layout.bin}/kubeadm`, 'init', 'phase', ...phase, '--config', from],
-  done: ['find', manifestPath(pod), '-newer', from],
-  donePrints: manifestPath(pod),
+  done: ['find', manifestPath(layout, pod), '-newer', from],
+  donePrints: manifestPath(layout, pod),
   watch: [from],
   timeoutSeconds: 60,
   undo: 'none-needed',

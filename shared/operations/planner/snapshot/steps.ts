@@ -1,6 +1,6 @@
 import { seenIn } from '../../../cluster/state.ts';
 import type { EtcdView } from '../../../model/observed.ts';
-import { layout } from '../../../model/layout.ts';
+import { barqueFiles } from '../../../model/layout.ts';
 import { mountOf } from '../../../cluster/facts/mount-of.ts';
 import { etcdClientPkiOf } from '../etcd.ts';
 import type { StepDraft } from '../step.ts';
@@ -12,7 +12,7 @@ import * as steps from '../../../plan/steps/backup.ts';
 import { stepId } from '../../../plan/step-draft.ts';
 import { testRestore } from './test-restore.ts';
 import type { CleanupStep, FoundCluster } from '../../operation.ts';
-import { etcdutl, secondsFor } from '../../../cluster/backups/backup.ts';
+import { secondsFor } from '../../../cluster/backups/backup.ts';
 
 /** The names of the backups that a step brings into the workspace. */
 export const backupsIn = ({ resources }: StepDraft): string[] =>
@@ -30,7 +30,7 @@ export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
       timeoutSeconds: 30,
       resources: [
         ...[`snapshot-${name}`, 'restore-aside', 'etcd-aside'].map((unit): Resource => ({ kind: 'no-command', unit })),
-        { kind: 'absent', path: layout.snapshots },
+        { kind: 'absent', path: barqueFiles.snapshots },
       ],
     })),
   );
@@ -55,12 +55,12 @@ export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { r
   const from = whoToAsk(cluster);
   if (from === undefined) return { refused: problem('backup.no-member', {}) };
   const { node, size } = from;
-  const free = mountOf(layout.snapshots, node.facts.mounts)?.freeBytes;
+  const free = mountOf(barqueFiles.snapshots, node.facts.mounts)?.freeBytes;
   if (free !== undefined && free < 2 * size + spare)
     return {
-      refused: problem('backup.no-room', { path: layout.snapshots, free, needed: 2 * size + spare }, { host: node.name }),
+      refused: problem('backup.no-room', { path: barqueFiles.snapshots, free, needed: 2 * size + spare }, { host: node.name }),
     };
-  const path = `${layout.snapshots}/${name}.db`;
+  const path = `${barqueFiles.snapshots}/${name}.db`;
   return [
     {
       phase: 'etcd',
@@ -71,8 +71,8 @@ export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { r
           kind: 'command',
           unit: `snapshot-${name}`,
           argv: writing(path, [
-            `${layout.bin}/etcdctl`,
-            ...etcdctlAccess(etcdClientPkiOf(cluster.spec)),
+            node.layout.etcdctl,
+            ...etcdctlAccess(etcdClientPkiOf(cluster.spec, node.layout)),
             'snapshot',
             'save',
             path,
@@ -98,7 +98,7 @@ export function verifiedAndSaved(cluster: FoundCluster, node: SiteNode, name: st
     resources: testRestore(cluster.spec, node, path, kubeSystemOf(cluster), size),
   };
   // clusters made by an earlier Barque have none
-  const isProvable = node.facts.present.includes(etcdutl);
+  const isProvable = node.facts.present.includes(node.layout.etcdutl);
   return [
     ...(isProvable ? [proven] : []),
     {
@@ -109,7 +109,7 @@ export function verifiedAndSaved(cluster: FoundCluster, node: SiteNode, name: st
       resources: [
         { kind: 'backup', name, path },
         // also what interrupted backups have left
-        { kind: 'absent', path: layout.snapshots },
+        { kind: 'absent', path: barqueFiles.snapshots },
       ],
     },
   ];

@@ -1,4 +1,3 @@
-import { layout } from '../../../model/layout.ts';
 import { etcdClientPkiOf, etcdServerFilesOf } from '../etcd.ts';
 import type { ClusterSpec } from '../../../spec/cluster-spec.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
@@ -24,9 +23,9 @@ export const testRestore = (
   size: number,
 ): Resource[] => {
   const seconds = secondsFor(size, 600);
-  const pki = etcdClientPkiOf(spec);
+  const pki = etcdClientPkiOf(spec, node.layout);
   const { ca } = pki;
-  const server = etcdServerFilesOf(spec);
+  const server = etcdServerFilesOf(spec, node.layout);
   const aside = testRestoreDirectory(snapshot);
   return [
     {
@@ -34,7 +33,7 @@ export const testRestore = (
       unit: 'restore-aside',
       argv: [
         ...['sh', '-c', 'rm -rf "$0" "$0.part" && "$@" && mv "$0.part" "$0"', aside, ...quietly(seconds)],
-        ...[`${layout.bin}/etcdutl`, 'snapshot', 'restore', snapshot, `--data-dir=${aside}.part`],
+        ...[node.layout.etcdutl, 'snapshot', 'restore', snapshot, `--data-dir=${aside}.part`],
       ],
       done: ['test', '-d', aside],
       timeoutSeconds: seconds,

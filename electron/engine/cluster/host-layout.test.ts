@@ -1,0 +1,52 @@
+import { expect, test } from 'vitest';
+import type { Resource } from '../../../shared/plan/resources/resource.ts';
+import { barquePathsIn, foreignLayout } from '../../../test/fixtures/foreign-layout.ts';
+import { specOf } from '../../../test/fixtures/site.ts';
+import type { Fleet } from '../hosts/fleet.ts';
+import type { Node } from '../node/node.ts';
+import { Pace } from '../node/pace.ts';
+import { probesOf } from '../resources/diff.ts';
+import { observeCluster } from './observe.ts';
+import { scanCluster } from './scan/scan-cluster.ts';
+
+/** The first requests that some work sends to a master with another layout. */
+async function firstRequests(work: (fleet: Fleet, signal: AbortSignal) => Promise<unknown>): Promise<string[]> {
+  const sent: string[] = [];
+  const ask: Node['ask'] = (asks) => {
+    sent.push(...asks.flatMap(({ args }) => args));
+    // a probe first reads the clock to start the helper, and ignores the result
+    return sent.length === 0 ? Promise.resolve([] as never) : Promise.reject(new Error('recorded'));
+  };
+  const node: Node = { host: 'm1', layout: foreignLayout, pace: new Pace(), ask, close: () => undefined };
+  const done = () => Promise.resolve();
+  const fleet: Fleet = { nodes: new Map([['m1', node]]), unreachable: [], reconnect: done, close: done };
+  await expect(work(fleet, new AbortController().signal)).rejects.toThrow('recorded');
+  return sent;
+}
+
+test.each(['external', 'stacked'] as const)("observing a master runs the host's own programs (%s etcd)", async (topology) => {
+  const sent = await firstRequests((fleet, signal) => observeCluster(specOf({ topology }), fleet, signal));
+  // the facts before them also look for what an installation of Barque's would have left
+  const commands = sent.slice(sent.indexOf(foreignLayout.etcdctl));
+  expect(commands).toEqual(expect.arrayContaining([foreignLayout.kubectl, `${foreignLayout.kubernetesPki}/apiserver.crt`]));
+  expect(barquePathsIn(commands)).toEqual([]);
+});
+
+test("the CIS scan reads the host's own files", async () => {
+  const sent = await firstRequests((fleet, signal) => scanCluster(specOf(), fleet, signal));
+  expect(sent).toContain(foreignLayout.kubeletConfig);
+  expect(barquePathsIn(sent)).toEqual([]);
+});
+
+test.each<Resource>([
+  { kind: 'drained', node: 'w1', losesPods: false, isOff: false, timeoutSeconds: 60 },
+  { kind: 'labels', node: 'w1', labels: {}, taints: [], unwanted: { labels: [], taints: [] } },
+  { kind: 'manifest', path: '/run/barque/drill.yaml', content: '' },
+  { kind: 'no-containers', but: [] },
+  { kind: 'restarted', containers: [{ namespace: 'kube-system' }], watch: '/var/lib/barque/restored' },
+  { kind: 'static-pods', node: 'm1', pods: [{ component: 'etcd', watch: [], flags: [] }], graceSeconds: 10, timeoutSeconds: 60 },
+])("a $kind resource is observed with the host's own programs", (resource) => {
+  const probes = probesOf([resource], foreignLayout);
+  expect(JSON.stringify(probes)).toContain('/usr/bin/');
+  expect(barquePathsIn(probes)).toEqual([]);
+});
