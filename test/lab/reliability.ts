@@ -1,3 +1,4 @@
+import { parseDowntimes } from './handbook-figures.ts';
 import type { Results } from './result.ts';
 import { finishedAt, wholeName } from './round.ts';
 
@@ -5,9 +6,9 @@ const faults: readonly (readonly [happens: string, mustHold: string, scenario: s
   ['Barque is killed during images, etcd, init or a join', '`resume` finishes the same cluster', 'killed'],
   ['kubeadm is killed, or a worker loses power, during a join', '`resume` finishes the join', 'join-interrupted'],
   ['The network is down for 20 s or 60 s during a deployment', 'the run continues by itself', 'reconnect'],
-  ['A node is cut off while it passes files on', 'the others still get them', 'distribute'],
+  ['A node becomes unreachable while it relays files', 'the others still get them', 'distribute'],
   ['A kubelet cannot start', 'the cause is named; after the repair `resume` finishes', 'kubelet-fails'],
-  ['A host is unfit, in one of forty-five ways', 'it is reported before anything is changed', 'planted-faults'],
+  ['A host has one of forty-five faults', 'it is reported before anything is changed', 'planted-faults'],
   ['A rule between two nodes drops packets', 'the pair is named before anything is changed', 'preflight-network'],
   ['The spec, the bundle or a host of a cluster in use was changed', 'an apply refuses, or changes nothing', 'apply-guards'],
   [
@@ -71,8 +72,7 @@ export function reliabilityOf(results: Results): string {
     const [shown, last] = runs.find(([, { passed }]) => !passed) ?? runs[0] ?? [];
     const part = shown === undefined || shown === name ? '' : ` (part ${shown.slice(name.length + 1)})`;
     const ended = last === undefined ? 'not recorded' : `${last.passed ? 'passed' : '**failed**'} at ${last.commit}${part}`;
-    const measured = runs.flatMap(([, run]) => run.measured).join('\n');
-    const downtimes = [...measured.matchAll(/away (\d+) ms at most/g)].map(([, ms]) => Number(ms));
+    const downtimes = parseDowntimes(runs.flatMap(([, run]) => run.measured));
     const longest = downtimes.length === 0 ? '' : `${(Math.max(...downtimes) / 1000).toFixed(1)} s`;
     return `| ${happens} | ${mustHold} | \`${name}\` | ${ended} | ${longest} |`;
   });
@@ -87,11 +87,11 @@ ${rows.join('\n')}
 
 The API downtime is the longest time without a successful write, for a client that writes ten times a second; it is the worst of all cases of the
 last run. Where [parts](lab-results.md) of a scenario have run since, the row shows those, a failed one first.
-[Operations](handbook/operations.md) tells the cases apart. In \`restore\` the client writes during the backup: during a restore the API is off.
+[Operations](handbook/operations.md) has it by operation. In \`restore\` the client writes during the backup: during a restore the API is down.
 
 | also | command |
 |---|---|
-| the API downtime when the master with the VIP loses power | \`npm run bench -- power-cut\` |
+| [the API downtime when a master fails](handbook/operations.md#when-a-master-fails) | \`npm run test:lab -- drill endpoints\` |
 | hosts, workspaces and bundles that answer with random or hostile content | \`npm run bench -- hostile\` |
 | whether the tests find faults that are put into the code | \`npm run mutants\` |
 `;

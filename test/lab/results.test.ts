@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { defaultVersion } from '../../shared/catalog/releases.ts';
 import { reliabilityOf } from './reliability.ts';
@@ -17,6 +18,13 @@ test('the default version is one that the lab has deployed', () => {
   const { passed: hasPassed, measured = [] } = readResults()['smoke'] ?? {};
   expect(hasPassed).toBe(true);
   expect(measured.join('\n')).toContain(`deployed ${defaultVersion} `);
+});
+
+test('the READMEs state the recorded number of conformance tests', () => {
+  const lines = readResults()['conformance-upgraded']?.measured.join('\n') ?? '';
+  const [, passing, all] = /(\d+) of (\d+) conformance tests passed/.exec(lines) ?? [];
+  expect(readFileSync('README.md', 'utf8')).toContain(`${passing} of Kubernetes' ${all} conformance tests`);
+  expect(readFileSync('README.zh-CN.md', 'utf8')).toContain(`${all} 项一致性测试，通过 ${passing} 项`);
 });
 
 test('the table of reliability names scenarios that exist, with their results', async () => {

@@ -2,13 +2,15 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
+import { fillFigures, handbookPages } from './handbook-figures.ts';
 import { reliabilityOf } from './reliability.ts';
 import { duration, type Result, result, type Results, type Round, round } from './result.ts';
 import { scenarios } from './scenarios/all.ts';
 
 const resultsFile = join(import.meta.dirname, 'results.json');
 const roundFile = join(import.meta.dirname, 'last-round.json');
-const docs = join(import.meta.dirname, '../../docs');
+const repository = join(import.meta.dirname, '../..');
+const docs = join(repository, 'docs');
 
 export const readResults = (): Results => z.record(z.string(), result).parse(JSON.parse(readFileSync(resultsFile, 'utf8')));
 
@@ -23,6 +25,7 @@ export function commitHere(): string {
     'test/lab/last-round.json',
     'docs/lab-results.md',
     'docs/reliability.md',
+    ...handbookPages.map(([, path]) => path),
     'test/bench/table/results.json',
     'docs/performance.md',
   ];
@@ -41,6 +44,10 @@ function writePages(): void {
   const results = readResults();
   writeFileSync(join(docs, 'lab-results.md'), pageOf(results, readRound()));
   writeFileSync(join(docs, 'reliability.md'), reliabilityOf(results));
+  for (const [language, page] of handbookPages) {
+    const path = join(repository, page);
+    writeFileSync(path, fillFigures(readFileSync(path, 'utf8'), results, language));
+  }
 }
 
 /** Replaces the last result of a scenario in results.json and in the pages of the documentation. */

@@ -1,0 +1,97 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { fillFigures, handbookPages, operationRows } from './handbook-figures.ts';
+import type { Result, Results } from './result.ts';
+import { readResults } from './results.ts';
+import { scenarios } from './scenarios/all.ts';
+
+const page = readFileSync('docs/handbook/operations.md', 'utf8');
+
+const run = (date: string, measured: string[], passed = true): Result => ({
+  commit: '0123abcd',
+  date,
+  seconds: 60,
+  passed,
+  measured,
+});
+
+/** The lines of `whileWriting`. */
+const written = (title: string, seconds: number, downtimeMs: number): string[] => [
+  `${title}: ${seconds} s`,
+  'new connections: idle 150 ms; away 160 ms at most; 0 of 50 writes failed',
+  `reused connections: idle 150 ms; away ${downtimeMs} ms at most, 0.6 s after {"step":"a/m1"}; 1 of 50 writes failed: 1 x reset`,
+];
+
+const findRow = (results: Results, name: string): string | undefined =>
+  fillFigures(page, results, 'en')
+    .split('\n')
+    .find((line) => line.startsWith(`| ${name}`));
+
+test.each(handbookPages)('the handbook (%s) shows the recorded figures', async (language, path) => {
+  await expect(fillFigures(readFileSync(path, 'utf8'), readResults(), language)).toMatchFileSnapshot(`../../${path}`);
+});
+
+test('each scenario that the table names exists, and has the expected line if it passed', () => {
+  const results = readResults();
+  const known = scenarios.map(({ name }) => name);
+  const faulty = operationRows.flatMap(({ name, cases }) =>
+    cases.flatMap(({ scenarios: names, line, partialLine }) =>
+      names.flatMap((scenario) => {
+        const { passed = false, measured = [] } = results[scenario] ?? {};
+        const lacksLine = passed && line !== undefined && !measured.some((one) => line.test(one) || partialLine?.test(one));
+        return lacksLine || !known.includes(scenario) ? `${name.en} ${scenario}` : [];
+      }),
+    ),
+  );
+  expect(faulty).toEqual([]);
+});
+
+test('a row has the range of its own times, and the longest of its own downtimes', () => {
+  const measured = [
+    ...written('replaced at the same address', 56, 380),
+    ...written('3 to 5 masters', 200, 900),
+    ...written('replaced at another address', 83, 450),
+    'replaced at another address: median 337 ms of 417, 291',
+  ];
+  expect(findRow({ members: run('2026-01-02', measured) }, 'replace:')).toContain('| 56 to 83 s | 0.5 s |');
+});
+
+test('a failed run gives no figure', () => {
+  const restore = run('2026-01-02', written('barque backup', 7, 200), false);
+  expect(findRow({ restore }, 'backup:')).toContain('| not measured | not measured |');
+});
+
+test('a partial run gives its downtime and no time', () => {
+  const hardening = run('2026-01-02', [...written('resumed', 20, 700), ...written('back to standard', 379, 260)]);
+  expect(findRow({ hardening }, 'change `hardening`')).toContain('| 379 s | 0.7 s |');
+});
+
+test('a part replaces only what it has measured again, and only if it is newer and passed', () => {
+  const reconfigure = run('2026-01-02', [...written('time', 8, 200), ...written('network.nodePorts', 156, 900)]);
+  const withPart = (date: string, passed?: boolean) =>
+    findRow(
+      { reconfigure, 'reconfigure/api-server': run(date, written('network.nodePorts', 90, 300), passed) },
+      'change settings:',
+    );
+  expect(withPart('2026-01-03')).toContain('| 8 to 90 s | 0.3 s |');
+  expect(withPart('2026-01-01')).toContain('| 8 to 156 s | 0.9 s |');
+  expect(withPart('2026-01-03', false)).toContain('| 8 to 156 s | 0.9 s |');
+});
+
+test('a failover has the worse of the frozen etcd members, from the newest drill with that endpoint', () => {
+  const fault = (what: string, writes: string, reused: string) =>
+    `nginx, ${what}: writes ${writes} s (independent client none), reused ${reused}, DNS 0.00, Service 0.00, pod to pod 0.00`;
+  const results = {
+    drill: run('2026-01-02', [fault('etcd-leader on m1', '9.00', '9.00')]),
+    'drill/nginx': run('2026-01-03', [fault('etcd-member on m1', '0.31', '5.35'), fault('etcd-leader on m3', '1.21', '3.13')]),
+  };
+  expect(findRow(results, 'with NGINX')).toBe(
+    '| with NGINX | not measured | not measured | not measured | 1.2, 5.4 | not measured |',
+  );
+});
+
+test('a page without a row for its figures is refused', () => {
+  expect(() => fillFigures(page.replace('| backup:', '| back up:'), {}, 'en')).toThrow(
+    '0 rows of the handbook begin with "backup:"',
+  );
+});
