@@ -54,6 +54,10 @@ export default {
     'no-feature-import': importRule(importsFeature),
     'no-feature-name': noFeatureName,
     'use-cases-only': importRule(pastUseCases),
+    'no-fixed-layout': forbid(
+      'ImportDeclaration[source.value=/model.layout.ts$/] > ImportSpecifier[imported.name=/^(layout|barqueLayout)$/]',
+      "This code also runs on hosts that Barque did not install: use the node's layout (docs/internals/nodes.md).",
+    ),
     'no-current-date': forbid("NewExpression[callee.name='Date'][arguments.length=0]", 'shared/ has no clock.'),
     'no-unwaited-page-query': forbid(
       "CallExpression[callee.name='expect'] > AwaitExpression > CallExpression[callee.property.name=/^(all(InnerTexts|TextContents)|innerText|all|count|is(Visible|Hidden))$/]",

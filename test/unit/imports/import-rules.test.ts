@@ -66,6 +66,7 @@ const faults: readonly (readonly [file: string, text: string, partOfMessage: str
   ['electron/cli/x.ts', "switch (run.operation) { case 'drill': }", 'no single operation'],
   ['shared/cluster/x.ts', using('../components/endpoint/lvs/definition.ts'), 'no single endpoint'],
   ['shared/operations/drill/x.ts', value("spec.endpoint.kind !== 'external'"), 'no single endpoint'],
+  ['shared/operations/backup/x.ts', "import { layout } from '../../model/layout.ts'; export const it = layout;", "node's layout"],
   ['test/lab/x.ts', 'export const it: any = 1;', 'any'],
 ];
 
