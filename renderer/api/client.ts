@@ -13,41 +13,44 @@ import { type FromEngine, fromEngine, type FromRenderer, type Port } from '../..
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
 
 /**
- * The engine behind a port. Requests and answers are validated. If a request's signal is aborted, it is rejected with the
- * signal's reason. When the port closes, open and later requests fail with `engine.disconnected`.
+ * Creates an engine client that talks over a port. Requests and responses are validated. An aborted request rejects with the
+ * signal's reason. When the port closes, pending and later requests fail with `engine.disconnected`.
  */
 export function connectEngine(port: Port): EngineApi<AbortSignal> {
-  const wire = new Wire(port);
-  const call = <N extends CallName>(name: N) => [name, (input: Input<N>, signal: AbortSignal) => wire.call(name, input, signal)];
+  const client = new RpcClient(port);
+  const call = <N extends CallName>(name: N) => [
+    name,
+    (input: Input<N>, signal: AbortSignal) => client.call(name, input, signal),
+  ];
   const stream = <N extends StreamName>(name: N) => [
     name,
-    (input: Input<N>, signal: AbortSignal) => wire.stream(name, input, signal),
+    (input: Input<N>, signal: AbortSignal) => client.stream(name, input, signal),
   ];
   const api: unknown = Object.fromEntries([...callNames.map(call), ...streamNames.map(stream)]);
-  if (!isEngine(api)) throw new Error('every name of the contract was put');
+  if (!isEngine(api)) throw new Error('the client is missing a method of the contract');
   return api;
 }
 
 const isEngine = (api: unknown): api is EngineApi<AbortSignal> =>
   typeof api === 'object' && api !== null && [...callNames, ...streamNames].every((name) => Object.hasOwn(api, name));
 
-class Wire {
+class RpcClient {
   readonly #port: Port;
-  readonly #open = new Map<number, (message: FromEngine | 'closed') => void>();
-  #next = 0;
+  readonly #pending = new Map<number, (message: FromEngine | 'closed') => void>();
+  #nextId = 0;
   #closed = false;
 
   constructor(port: Port) {
     this.#port = port;
     port.onMessage((raw) => {
-      const read = fromEngine.safeParse(raw);
+      const parsed = fromEngine.safeParse(raw);
       // An invalid message belongs to no request; it comes from an engine of another version.
-      if (read.success) this.#open.get(read.data.id)?.(read.data);
+      if (parsed.success) this.#pending.get(parsed.data.id)?.(parsed.data);
       else port.close();
     });
     port.onClose(() => {
       this.#closed = true;
-      for (const take of this.#open.values()) take('closed');
+      for (const onMessage of this.#pending.values()) onMessage('closed');
     });
   }
 
@@ -56,52 +59,51 @@ class Wire {
   }
 
   /**
-   * Sends a request; `take` receives every message about it. The returned function ends it, and cancels it if it has not ended by
-   * itself.
+   * Sends a request; `onMessage` receives every message for it. The returned `end` cancels the request if it is still pending.
    */
-  #ask(name: Name, input: unknown, take: (message: FromEngine | 'closed') => void): { id: number; end: () => void } {
-    if (this.#closed) throw disconnected();
-    const id = this.#next++;
-    this.#open.set(id, (message) => {
-      if (message === 'closed' || message.type !== 'item') this.#open.delete(id);
-      take(message);
+  #request(name: Name, input: unknown, onMessage: (message: FromEngine | 'closed') => void): { id: number; end: () => void } {
+    if (this.#closed) throw disconnectedError();
+    const id = this.#nextId++;
+    this.#pending.set(id, (message) => {
+      if (message === 'closed' || message.type !== 'item') this.#pending.delete(id);
+      onMessage(message);
     });
     this.#send({ type: 'ask', id, name, input });
     const end = () => {
-      if (this.#open.delete(id)) this.#send({ type: 'cancel', id });
+      if (this.#pending.delete(id)) this.#send({ type: 'cancel', id });
     };
     return { id, end };
   }
 
   async call<N extends CallName>(name: N, input: Input<N>, signal: AbortSignal): Promise<Output<N>> {
     signal.throwIfAborted();
-    let stop = (): void => undefined;
+    let removeAbortListener = (): void => undefined;
     try {
       return await new Promise<Output<N>>((resolve, reject) => {
-        const question = this.#ask(name, input, (message) => {
-          if (message === 'closed') reject(disconnected());
-          else if (message.type === 'problems') reject(problemsIn(message.problems));
-          else if (message.type === 'answer') settle(() => resolve(parsed(name, message.output)), reject);
-          else reject(fault(name, message.type));
+        const request = this.#request(name, input, (message) => {
+          if (message === 'closed') reject(disconnectedError());
+          else if (message.type === 'problems') reject(toProblemError(message.problems));
+          else if (message.type === 'answer') settle(() => resolve(parseOutput(name, message.output)), reject);
+          else reject(engineFault(name, message.type));
         });
         const abort = () => {
-          question.end();
-          reject(reasonOf(signal));
+          request.end();
+          reject(abortReason(signal));
         };
         signal.addEventListener('abort', abort, { once: true });
-        stop = () => signal.removeEventListener('abort', abort);
+        removeAbortListener = () => signal.removeEventListener('abort', abort);
       });
     } finally {
-      stop();
+      removeAbortListener();
     }
   }
 
   async *stream<N extends StreamName>(name: N, input: Input<N>, signal: AbortSignal): AsyncGenerator<Output<N>, undefined> {
     signal.throwIfAborted();
-    const come: (FromEngine | 'closed')[] = [];
+    const queue: (FromEngine | 'closed')[] = [];
     let wake = (): void => undefined;
-    const question = this.#ask(name, input, (message) => {
-      come.push(message);
+    const request = this.#request(name, input, (message) => {
+      queue.push(message);
       wake();
     });
     const abort = () => wake();
@@ -109,50 +111,50 @@ class Wire {
     try {
       for (;;) {
         signal.throwIfAborted();
-        const message = come.shift();
+        const message = queue.shift();
         if (message === undefined) {
           await new Promise<void>((resolve) => (wake = resolve));
           continue;
         }
-        if (message === 'closed') throw disconnected();
+        if (message === 'closed') throw disconnectedError();
         if (message.type === 'end') return;
-        if (message.type === 'problems') throw problemsIn(message.problems);
-        if (message.type !== 'item') throw fault(name, message.type);
-        yield parsed(name, message.output);
-        this.#send({ type: 'took', id: question.id });
+        if (message.type === 'problems') throw toProblemError(message.problems);
+        if (message.type !== 'item') throw engineFault(name, message.type);
+        yield parseOutput(name, message.output);
+        this.#send({ type: 'took', id: request.id });
       }
     } finally {
       signal.removeEventListener('abort', abort);
-      question.end();
+      request.end();
     }
   }
 }
 
-function parsed<N extends Name>(name: N, output: unknown): Output<N> {
-  const read = schemas[name].output.safeParse(output);
-  if (read.success) return read.data;
-  throw fault(
+function parseOutput<N extends Name>(name: N, output: unknown): Output<N> {
+  const result = schemas[name].output.safeParse(output);
+  if (result.success) return result.data;
+  throw engineFault(
     name,
-    read.error.issues
+    result.error.issues
       .slice(0, 5)
       .map((issue) => `${issue.path.join('.')}: ${issue.code}`)
       .join('; '),
   );
 }
 
-function settle(act: () => void, reject: (error: unknown) => void): void {
+function settle(action: () => void, reject: (error: unknown) => void): void {
   try {
-    act();
+    action();
   } catch (error) {
     reject(error);
   }
 }
 
-const reasonOf = (signal: AbortSignal): Error => (signal.reason instanceof Error ? signal.reason : new Error('aborted'));
-const disconnected = () => new ProblemError(problem('engine.disconnected', {}));
-const fault = (call: string, reason: string) => new ProblemError(problem('engine.fault', { call, reason }));
+const abortReason = (signal: AbortSignal): Error => (signal.reason instanceof Error ? signal.reason : new Error('aborted'));
+const disconnectedError = () => new ProblemError(problem('engine.disconnected', {}));
+const engineFault = (call: string, reason: string) => new ProblemError(problem('engine.fault', { call, reason }));
 
-function problemsIn(problems: Extract<FromEngine, { type: 'problems' }>['problems']): Error {
-  const [first, ...more] = problems;
-  return first === undefined ? fault('', 'no problem in problems') : new ProblemError(first, ...more);
+function toProblemError(problems: Extract<FromEngine, { type: 'problems' }>['problems']): Error {
+  const [first, ...rest] = problems;
+  return first === undefined ? engineFault('', 'no problem in problems') : new ProblemError(first, ...rest);
 }

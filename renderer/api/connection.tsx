@@ -1,37 +1,37 @@
 import { createContext, useContext, useSyncExternalStore } from 'react';
 import type { Port } from '../../shared/contract/wire.ts';
 
-/** Whether the engine can still be reached. Once it cannot, this page will not reach it again. */
+/** The state of the connection to the engine. A lost connection is never re-established without a reload. */
 export interface Connection {
   readonly isLost: () => boolean;
-  readonly subscribe: (changed: () => void) => () => void;
+  readonly subscribe: (listener: () => void) => () => void;
 }
 
-/** A port, and whether it was closed. */
+/** Wraps a port to track whether it has closed. */
 export function watched(port: Port): { readonly port: Port; readonly connection: Connection } {
-  const told = new Set<() => void>();
+  const listeners = new Set<() => void>();
   let lost = false;
   return {
     port: {
       ...port,
-      onClose: (ended) =>
+      onClose: (onClosed) =>
         port.onClose(() => {
           lost = true;
-          ended();
-          for (const changed of told) changed();
+          onClosed();
+          for (const listener of listeners) listener();
         }),
     },
     connection: {
       isLost: () => lost,
-      subscribe: (changed) => {
-        told.add(changed);
-        return () => void told.delete(changed);
+      subscribe: (listener) => {
+        listeners.add(listener);
+        return () => void listeners.delete(listener);
       },
     },
   };
 }
 
-/** An engine in the page itself, as in tests, is never lost. */
+/** The default is for an in-page engine, as in tests, which never disconnects. */
 export const ConnectionContext = createContext<Connection>({ isLost: () => false, subscribe: () => () => undefined });
 
 export function useIsLost(): boolean {

@@ -1,7 +1,7 @@
 import { createContext, useContext, type ReactNode } from 'react';
 import type { EngineApi } from '../../shared/contract/engine-api.ts';
 
-/** The engine as the interface uses it: the client (client.ts), or a substitute in tests. */
+/** The engine API used by the UI: the client (client.ts), or a mock in tests. */
 export type Engine = EngineApi<AbortSignal>;
 
 const EngineContext = createContext<Engine | undefined>(undefined);
@@ -11,7 +11,7 @@ export const EngineProvider = ({ engine, children }: { readonly engine: Engine; 
   <EngineContext value={engine}>{children}</EngineContext>
 );
 
-/** The engine of the provider above. */
+/** Returns the engine of the nearest `EngineProvider`. */
 export function useEngine(): Engine {
   const engine = useContext(EngineContext);
   if (engine === undefined) throw new Error('no EngineProvider above');

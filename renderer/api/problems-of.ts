@@ -3,7 +3,7 @@ import { problem, ProblemError, type Problem } from '../../shared/problems/probl
 export type Problems = readonly [Problem, ...Problem[]];
 
 /** Turns any exception into problems. An exception without problems is a bug in Barque and is shown as one. */
-export function problemsOf(thrown: unknown): Problems {
-  if (thrown instanceof ProblemError) return thrown.problems;
-  return [problem('engine.fault', { call: 'face', reason: thrown instanceof Error ? thrown.message : String(thrown) })];
+export function problemsOf(error: unknown): Problems {
+  if (error instanceof ProblemError) return error.problems;
+  return [problem('engine.fault', { call: 'face', reason: error instanceof Error ? error.message : String(error) })];
 }

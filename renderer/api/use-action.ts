@@ -11,36 +11,36 @@ export interface Action<A extends readonly unknown[]> {
   readonly problems: readonly Problem[];
 }
 
-/** The action of a button: it runs once at a time, and is aborted when the component is removed. */
+/** Wraps a button's async handler: it never runs concurrently, and is aborted on unmount. */
 export function useAction<A extends readonly unknown[]>(
-  act: (engine: Engine, signal: AbortSignal, ...args: A) => Promise<void>,
+  action: (engine: Engine, signal: AbortSignal, ...args: A) => Promise<void>,
 ): Action<A> {
   const engine = useEngine();
   const [state, setState] = useState<{ readonly busy: boolean; readonly problems: readonly Problem[] }>({
     busy: false,
     problems: [],
   });
-  const current = useRef<AbortController | undefined>(undefined);
+  const controllerRef = useRef<AbortController | undefined>(undefined);
   useEffect(
     () => () => {
-      current.current?.abort();
-      current.current = undefined;
+      controllerRef.current?.abort();
+      controllerRef.current = undefined;
     },
     [],
   );
   const run = (...args: A) => {
-    if (current.current !== undefined) return;
-    const mine = new AbortController();
-    current.current = mine;
+    if (controllerRef.current !== undefined) return;
+    const controller = new AbortController();
+    controllerRef.current = controller;
     setState({ busy: true, problems: [] });
-    const done = (problems: readonly Problem[]) => {
-      if (mine.signal.aborted) return;
-      current.current = undefined;
+    const finish = (problems: readonly Problem[]) => {
+      if (controller.signal.aborted) return;
+      controllerRef.current = undefined;
       setState({ busy: false, problems });
     };
-    act(engine, mine.signal, ...args).then(
-      () => done([]),
-      (thrown: unknown) => done(problemsOf(thrown)),
+    action(engine, controller.signal, ...args).then(
+      () => finish([]),
+      (error: unknown) => finish(problemsOf(error)),
     );
   };
   return { run, ...state };

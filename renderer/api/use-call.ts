@@ -9,32 +9,32 @@ export type Asked<T> =
   | { readonly state: 'answered'; readonly answer: T };
 
 /**
- * Sends a request when the component appears, and again whenever `key` changes; outdated requests are aborted. `again` repeats it
- * and keeps the present answer until the new one arrives.
+ * Sends a request on mount and whenever `key` changes; stale requests are aborted. `refetch` repeats it and keeps the current
+ * response until the new one arrives.
  */
 export function useCall<T>(
   key: string,
-  ask: (engine: Engine, signal: AbortSignal) => Promise<T>,
-): readonly [Asked<T>, again: () => void] {
+  request: (engine: Engine, signal: AbortSignal) => Promise<T>,
+): readonly [Asked<T>, refetch: () => void] {
   const engine = useEngine();
-  const [held, setHeld] = useState<{ readonly key: string; readonly asked: Asked<T> }>({ key, asked: { state: 'loading' } });
-  const [round, setRound] = useState(0);
-  const latest = useRef(ask);
+  const [cached, setCached] = useState<{ readonly key: string; readonly query: Asked<T> }>({ key, query: { state: 'loading' } });
+  const [attempt, setAttempt] = useState(0);
+  const requestRef = useRef(request);
   useEffect(() => {
-    latest.current = ask;
+    requestRef.current = request;
   });
   useEffect(() => {
-    const ended = new AbortController();
-    const put = (asked: Asked<T>) => {
-      if (!ended.signal.aborted) setHeld({ key, asked });
+    const controller = new AbortController();
+    const update = (query: Asked<T>) => {
+      if (!controller.signal.aborted) setCached({ key, query });
     };
-    latest.current(engine, ended.signal).then(
-      (answer) => put({ state: 'answered', answer }),
-      (thrown: unknown) => put({ state: 'failed', problems: problemsOf(thrown) }),
+    requestRef.current(engine, controller.signal).then(
+      (answer) => update({ state: 'answered', answer }),
+      (error: unknown) => update({ state: 'failed', problems: problemsOf(error) }),
     );
-    return () => ended.abort();
-  }, [engine, key, round]);
-  const again = useCallback(() => setRound((n) => n + 1), []);
-  // An answer for an earlier key does not count.
-  return [held.key === key ? held.asked : { state: 'loading' }, again];
+    return () => controller.abort();
+  }, [engine, key, attempt]);
+  const refetch = useCallback(() => setAttempt((n) => n + 1), []);
+  // Ignore the response for a previous key.
+  return [cached.key === key ? cached.query : { state: 'loading' }, refetch];
 }

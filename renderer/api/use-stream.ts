@@ -11,40 +11,40 @@ export const isLost = (stream: Streaming): boolean =>
   stream.state === 'failed' && stream.problems.some(({ code }) => code === 'engine.disconnected');
 
 /**
- * Follows a stream of the engine while the component exists, and again whenever `key` changes; with an empty key it does nothing.
- * `take` receives each item.
+ * Subscribes to an engine stream while mounted, and resubscribes when `key` changes; an empty key disables it. `onItem` receives
+ * each item.
  */
 export function useStream<T>(
   key: string,
   open: (engine: Engine, signal: AbortSignal) => AsyncIterable<T>,
-  take: (item: T) => void,
+  onItem: (item: T) => void,
 ): Streaming {
   const engine = useEngine();
-  const [held, setHeld] = useState<{ readonly key: string; readonly streaming: Streaming }>({
+  const [cached, setCached] = useState<{ readonly key: string; readonly streaming: Streaming }>({
     key,
     streaming: { state: 'open' },
   });
-  const latest = useRef({ open, take });
+  const callbacks = useRef({ open, onItem });
   useEffect(() => {
-    latest.current = { open, take };
+    callbacks.current = { open, onItem };
   });
   useEffect(() => {
     if (key === '') return undefined;
-    const ended = new AbortController();
-    const follow = async () => {
-      for await (const item of latest.current.open(engine, ended.signal)) {
-        if (ended.signal.aborted) return;
-        latest.current.take(item);
+    const controller = new AbortController();
+    const consume = async () => {
+      for await (const item of callbacks.current.open(engine, controller.signal)) {
+        if (controller.signal.aborted) return;
+        callbacks.current.onItem(item);
       }
     };
-    const put = (streaming: Streaming) => {
-      if (!ended.signal.aborted) setHeld({ key, streaming });
+    const update = (streaming: Streaming) => {
+      if (!controller.signal.aborted) setCached({ key, streaming });
     };
-    follow().then(
-      () => put({ state: 'ended' }),
-      (thrown: unknown) => put({ state: 'failed', problems: problemsOf(thrown) }),
+    consume().then(
+      () => update({ state: 'ended' }),
+      (error: unknown) => update({ state: 'failed', problems: problemsOf(error) }),
     );
-    return () => ended.abort();
+    return () => controller.abort();
   }, [engine, key]);
-  return held.key === key ? held.streaming : { state: 'open' };
+  return cached.key === key ? cached.streaming : { state: 'open' };
 }

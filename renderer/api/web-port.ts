@@ -1,20 +1,20 @@
 import { jsonPort } from '../../shared/contract/json-port.ts';
 import type { Port } from '../../shared/contract/wire.ts';
 
-/** Where this launch's access token is stored: only for this tab and this server, so that it survives a reload. */
-const kept = 'barque-token';
+/** The sessionStorage key of the access token: scoped to this tab and server, and survives a reload. */
+const tokenKey = 'barque-token';
 
-/** The access token in an address that Barque has printed, or in its part after #. */
+/** Extracts the access token from the URL that Barque printed, or from its fragment. */
 export const tokenIn = (address: string): string | undefined => /^(?:.*#)?([\w-]{43})$/.exec(address.trim())?.[1];
 
-/** This launch's access token, from the opened address or from before a reload. It is removed from the address bar at once. */
-function token(): string {
-  const given = tokenIn(window.location.hash);
-  if (given !== undefined) {
-    window.sessionStorage.setItem(kept, given);
+/** Reads the access token from the URL, or from sessionStorage after a reload. Removes it from the address bar immediately. */
+function readToken(): string {
+  const fromUrl = tokenIn(window.location.hash);
+  if (fromUrl !== undefined) {
+    window.sessionStorage.setItem(tokenKey, fromUrl);
     window.history.replaceState(null, '', window.location.pathname);
   }
-  return window.sessionStorage.getItem(kept) ?? '';
+  return window.sessionStorage.getItem(tokenKey) ?? '';
 }
 
 /**
@@ -22,30 +22,30 @@ function token(): string {
  * token. If the server does not answer, the port is closed.
  */
 export async function webPort(): Promise<Port | 'refused'> {
-  const socket = new WebSocket(`ws://${window.location.host}/engine`, ['barque', token() || 'none']);
+  const socket = new WebSocket(`ws://${window.location.host}/engine`, ['barque', readToken() || 'none']);
   const opened = await new Promise<boolean>((resolve) => {
     socket.addEventListener('open', () => resolve(true));
     socket.addEventListener('close', () => resolve(false));
   });
-  if (!opened && (await answers())) return 'refused';
+  if (!opened && (await isServerUp())) return 'refused';
   return jsonPort({
     send: (text) => {
       if (socket.readyState === WebSocket.OPEN) socket.send(text);
     },
-    onText: (take) => {
+    onText: (listener) => {
       socket.addEventListener('message', ({ data }) => {
-        if (typeof data === 'string') take(data);
+        if (typeof data === 'string') listener(data);
       });
     },
-    onClose: (ended) => {
-      if (socket.readyState === WebSocket.CLOSED) ended();
-      else socket.addEventListener('close', ended);
+    onClose: (listener) => {
+      if (socket.readyState === WebSocket.CLOSED) listener();
+      else socket.addEventListener('close', listener);
     },
     close: () => socket.close(),
   });
 }
 
-const answers = (): Promise<boolean> =>
+const isServerUp = (): Promise<boolean> =>
   fetch(window.location.pathname, { cache: 'no-store' }).then(
     ({ ok }) => ok,
     () => false,

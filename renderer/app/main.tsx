@@ -6,10 +6,10 @@ import { start, startWithoutAccess } from './start.tsx';
 
 const element = document.getElementById('face');
 if (element !== null) {
-  const found = (await desktopPort()) ?? (await webPort());
-  if (found === 'refused') startWithoutAccess(element);
+  const rawPort = (await desktopPort()) ?? (await webPort());
+  if (rawPort === 'refused') startWithoutAccess(element);
   else {
-    const { port, connection } = watched(found);
+    const { port, connection } = watched(rawPort);
     start(element, connectEngine(port), connection);
   }
 }

@@ -11,32 +11,32 @@ import { Themed } from '../shell/themed.tsx';
 import { createPreferences, type Preferences, PreferencesContext } from '../store/preferences.tsx';
 import { rememberedSettings, rememberSettings } from '../store/remembered.ts';
 
-/** Shows the interface in an element at once, with the settings that it saw last: the engine may still be starting. */
+/** Renders the UI immediately with the cached settings, because the engine may still be starting. */
 export function start(element: HTMLElement, engine: Engine, connection?: Connection): void {
   const signal = new AbortController().signal;
-  const keep = (chosen: Settings) => {
-    rememberSettings(chosen);
+  const saveSettings = (settings: Settings) => {
+    rememberSettings(settings);
     // If a setting cannot be saved, that is not worth an error message.
-    engine['application.saveSettings'](chosen, signal).catch(() => undefined);
+    engine['application.saveSettings'](settings, signal).catch(() => undefined);
   };
   // Without an engine the first screen reports that itself.
   const saved = engine['application.info']({}, signal).then(({ settings }) => settings, rememberedSettings);
   void saved.then(rememberSettings);
-  const preferences = createPreferences(rememberedSettings(), keep, saved);
+  const preferences = createPreferences(rememberedSettings(), saveSettings, saved);
   const app = (
     <EngineProvider engine={engine}>
       <App />
     </EngineProvider>
   );
-  show(element, preferences, connection ? <ConnectionContext value={connection}>{app}</ConnectionContext> : app);
+  render(element, preferences, connection ? <ConnectionContext value={connection}>{app}</ConnectionContext> : app);
 }
 
-/** Shows that this tab may not use the engine, and takes the address that may. */
+/** Renders the page for a tab without an access token, which prompts for the URL that has one. */
 export function startWithoutAccess(element: HTMLElement): void {
-  show(element, createPreferences(rememberedSettings(), rememberSettings), <NoAccess />);
+  render(element, createPreferences(rememberedSettings(), rememberSettings), <NoAccess />);
 }
 
-const show = (element: HTMLElement, preferences: StoreApi<Preferences>, content: ReactNode): void =>
+const render = (element: HTMLElement, preferences: StoreApi<Preferences>, content: ReactNode): void =>
   createRoot(element).render(
     <StrictMode>
       <PreferencesContext value={preferences}>

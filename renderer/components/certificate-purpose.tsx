@@ -4,12 +4,12 @@ import { purposes } from '../locales/purposes.ts';
 
 /** What a certificate is used for, from its name in the workspace, and its path. */
 export function Purpose({ name, path = name }: { readonly name: string; readonly path?: string }) {
-  const words = useWords(purposes);
+  const messages = useWords(purposes);
   const purpose = purposeOf(name);
   if (purpose === undefined) return <span className="mono long">{path}</span>;
   return (
     <>
-      {words[purpose]} <small className="mono quiet long">{path}</small>
+      {messages[purpose]} <small className="mono quiet long">{path}</small>
     </>
   );
 }

@@ -7,7 +7,7 @@ import { useRef, type ReactElement } from 'react';
 export function useChooseFile({
   label,
   accept,
-  take,
+  take: onFile,
 }: {
   readonly label: string;
   /** File extensions with their dots, separated by commas. */
@@ -27,7 +27,7 @@ export function useChooseFile({
         accept={accept}
         onChange={(event) => {
           const [file] = event.currentTarget.files ?? [];
-          if (file) take(file);
+          if (file) onFile(file);
           event.currentTarget.value = '';
         }}
       />

@@ -3,15 +3,15 @@ import { useEffect, useState } from 'react';
 import { useWords } from '../locales/language.tsx';
 import { shared } from '../locales/shared.ts';
 
-const shownMs = 2000;
+const confirmationMs = 2000;
 
 /** Copies a text to the clipboard, and confirms it for a moment. */
 export function CopyButton({ text, label }: { readonly text: string; readonly label?: string }) {
-  const words = useWords(shared);
+  const messages = useWords(shared);
   const [copied, setCopied] = useState(false);
   useEffect(() => {
     if (!copied) return undefined;
-    const timer = setTimeout(() => setCopied(false), shownMs);
+    const timer = setTimeout(() => setCopied(false), confirmationMs);
     return () => clearTimeout(timer);
   }, [copied]);
   return (
@@ -27,7 +27,7 @@ export function CopyButton({ text, label }: { readonly text: string; readonly la
         );
       }}
     >
-      <span aria-live="polite">{copied ? words.copied : words.copy}</span>
+      <span aria-live="polite">{copied ? messages.copied : messages.copy}</span>
     </Button>
   );
 }

@@ -5,6 +5,6 @@ import { ProblemCard } from './problem-card.tsx';
 /** A warning if a Kubernetes version is out of upstream support. */
 export function EndOfLife({ version }: { readonly version: string }) {
   const [now] = useState(() => new Date());
-  const ended = endOfLife(version, now);
-  return ended && <ProblemCard problem={ended} severity="warning" />;
+  const warning = endOfLife(version, now);
+  return warning && <ProblemCard problem={warning} severity="warning" />;
 }

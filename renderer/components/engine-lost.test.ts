@@ -6,17 +6,17 @@ import { EngineLost } from './engine-lost.tsx';
 
 afterEach(() => vi.unstubAllGlobals());
 
-const shownAt = (protocol: string): string => {
+const renderWithProtocol = (protocol: string): string => {
   vi.stubGlobal('window', { location: { protocol } });
   return renderToStaticMarkup(createElement(MantineProvider, { env: 'test' }, createElement(EngineLost, { at: 0 })));
 };
 
-it('leads no browser back to an address that another program may have taken, but asks for the printed one', () => {
-  const shown = shownAt('http:');
-  expect(shown).not.toMatch(/<button|<a /);
-  expect(shown).toContain('Open the address that Barque prints');
+it('offers no reload in a browser, where another process may have taken the port, and asks for the printed URL', () => {
+  const html = renderWithProtocol('http:');
+  expect(html).not.toMatch(/<button|<a /);
+  expect(html).toContain('Open the address that Barque prints');
 });
 
-it('offers a reload in the desktop application, whose address is nobody else’s', () => {
-  expect(shownAt('app:')).toContain('Reload the page');
+it('offers a reload in the desktop application, whose URL no other process can serve', () => {
+  expect(renderWithProtocol('app:')).toContain('Reload the page');
 });

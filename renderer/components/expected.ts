@@ -1,7 +1,7 @@
 import type { Language } from '../../shared/model/language.ts';
 import { explainInWindow, type Problem } from '../../shared/problems/problem.ts';
 
-/** The expected format as plain text, for a place beside the field's label: without the format's own name before a colon. */
+/** Formats a problem's expected value as plain text for a form field, without the leading format name and colon. */
 export const expectedOf = (problem: Problem, language: Language): string =>
   explainInWindow(problem, language)
     .expected.replace(/^(?:an? [A-Za-z ]+: |[\p{L} ]+：)/u, '')

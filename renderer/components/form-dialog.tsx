@@ -9,10 +9,10 @@ import { ProblemList } from './problem-card.tsx';
 export function FormDialog({
   title,
   lead,
-  does,
-  word = title,
+  does: action,
+  word: submitLabel = title,
   dangerous = false,
-  ready,
+  ready: canSubmit,
   close,
   children,
 }: {
@@ -33,18 +33,18 @@ export function FormDialog({
         className="stack"
         onSubmit={(event) => {
           event.preventDefault();
-          if (ready) does.run();
+          if (canSubmit) action.run();
         }}
       >
         {lead !== undefined && <p className="quiet">{lead}</p>}
         {children}
-        <ProblemList problems={does.problems} />
+        <ProblemList problems={action.problems} />
         <div className="dialog-actions">
           <Button variant="default" onClick={close}>
             {common.cancel}
           </Button>
-          <Button type="submit" {...(dangerous ? { color: 'red' } : {})} disabled={!ready} loading={does.busy}>
-            {word}
+          <Button type="submit" {...(dangerous ? { color: 'red' } : {})} disabled={!canSubmit} loading={action.busy}>
+            {submitLabel}
           </Button>
         </div>
       </form>

@@ -13,26 +13,26 @@ import { useSaveExport } from './use-save-export.ts';
 
 type Summary = Output<'handOver.summary'>;
 
-/** A certificate that expires earlier is marked, in days. */
+/** Certificates that expire within this many days are highlighted. */
 export const soonDays = 60;
 
-/** Its certificates, sorted by expiry. */
+/** The cluster's certificates, sorted by expiry. */
 export function CertificatesTable({
   certificates,
   first,
 }: {
   readonly certificates: readonly CertificateSummary[];
-  /** How many are shown at first. */
+  /** The number of rows shown initially. */
   readonly first?: number;
 }) {
-  const words = useWords(after);
+  const messages = useWords(after);
   const language = useLanguage();
   const now = Date.now();
   const sorted = [...certificates].sort((a, b) => Date.parse(a.notAfter) - Date.parse(b.notAfter));
   return (
     <TablePanel
-      title={words.certificates}
-      heads={[words.name, words.host, words.validUntil, '']}
+      title={messages.certificates}
+      heads={[messages.name, messages.host, messages.validUntil, '']}
       rows={sorted}
       {...(first !== undefined && { first })}
     >
@@ -41,12 +41,12 @@ export function CertificatesTable({
         return (
           <tr key={`${name} ${host ?? ''}`}>
             <td>
-              <Purpose name={name} /> {authority && <span className="chip">{words.authority}</span>}
+              <Purpose name={name} /> {authority && <span className="chip">{messages.authority}</span>}
             </td>
             <td className="mono whole">{host ?? '–'}</td>
             <td className="number">{day(notAfter, language)}</td>
             <td>
-              <span className={`chip ${days < 0 ? 'bad' : days < soonDays ? 'warn' : ''}`}>{words.days(days)}</span>
+              <span className={`chip ${days < 0 ? 'bad' : days < soonDays ? 'warn' : ''}`}>{messages.days(days)}</span>
             </td>
           </tr>
         );
@@ -57,14 +57,14 @@ export function CertificatesTable({
 
 /** The files in the workspace's exports. */
 export function FilesTable({ files }: Pick<Summary, 'files'>) {
-  const words = useWords(after);
+  const messages = useWords(after);
   const language = useLanguage();
   const save = useSaveExport();
   return (
     <TablePanel
-      title={words.files}
+      title={messages.files}
       before={<ProblemList problems={save.problems} />}
-      heads={[words.file, { right: words.size }, { right: '' }]}
+      heads={[messages.file, { right: messages.size }, { right: '' }]}
       rows={files}
     >
       {({ path, size }) => (
@@ -75,11 +75,11 @@ export function FilesTable({ files }: Pick<Summary, 'files'>) {
             <Button
               size="compact-xs"
               variant="default"
-              aria-label={`${words.download} ${path}`}
+              aria-label={`${messages.download} ${path}`}
               disabled={save.busy}
               onClick={() => save.run(path)}
             >
-              {words.download}
+              {messages.download}
             </Button>
           </td>
         </tr>

@@ -11,7 +11,7 @@ import { ProblemList } from './problem-card.tsx';
 import { Prose } from './prose.tsx';
 import { PracticeRepair } from './practice-hosts.tsx';
 
-const logins: ReadonlySet<string> = new Set([
+const loginProblemCodes: ReadonlySet<string> = new Set([
   'ssh.login-refused',
   'ssh.login-cut-off',
   'ssh.credential-refused',
@@ -20,7 +20,7 @@ const logins: ReadonlySet<string> = new Set([
   'root.refused',
 ]);
 
-/** Actions on the card of a host that was not reached, the same on every screen; nothing for other problems. */
+/** The actions on an unreachable host's problem card, the same on every screen. Renders nothing for other problems. */
 export const HostRemedy = (props: Props) => (
   <>
     <Remedy {...props} />
@@ -33,12 +33,12 @@ interface Props {
   readonly mended: () => void;
 }
 
-function Remedy({ problem, mended }: Props) {
-  const words = useWords(shared);
+function Remedy({ problem, mended: onResolved }: Props) {
+  const messages = useWords(shared);
   const { dir } = useClusterStore().getState().summary;
-  const changed = changedKey(problem);
-  if (changed !== undefined) return <CompareKeys changed={changed} accepted={mended} />;
-  if (!logins.has(problem.code)) return null;
+  const keyChange = parseChangedKey(problem);
+  if (keyChange !== undefined) return <CompareKeys changed={keyChange} accepted={onResolved} />;
+  if (!loginProblemCodes.has(problem.code)) return null;
   return (
     <Button
       size="xs"
@@ -46,13 +46,13 @@ function Remedy({ problem, mended }: Props) {
       component="a"
       href={hashOf({ page: 'cluster', dir, step: 'nodes', field: 'access.auth', node: problem.host })}
     >
-      {words.changeLogin}
+      {messages.changeLogin}
     </Button>
   );
 }
 
-/** The known host key and the present one, if the problem is that they differ. */
-function changedKey({ code, host, params }: Problem): (ChangedKey & { readonly pinned: string }) | undefined {
+/** Extracts the pinned and the new host key from an `ssh.host-key-changed` problem. */
+function parseChangedKey({ code, host, params }: Problem): (ChangedKey & { readonly pinned: string }) | undefined {
   const { address, port, pinned, found } = params;
   if (code !== 'ssh.host-key-changed' || host === undefined) return undefined;
   if (typeof address !== 'string' || typeof port !== 'number') return undefined;
@@ -62,53 +62,53 @@ function changedKey({ code, host, params }: Problem): (ChangedKey & { readonly p
 /** Shows both fingerprints. The new key is only trusted after the operator has confirmed that the host itself shows it. */
 function CompareKeys({
   changed,
-  accepted,
+  accepted: onAccepted,
 }: {
-  readonly changed: NonNullable<ReturnType<typeof changedKey>>;
+  readonly changed: NonNullable<ReturnType<typeof parseChangedKey>>;
   readonly accepted: () => void;
 }) {
-  const words = useWords(shared);
+  const messages = useWords(shared);
   const store = useClusterStore();
-  const [opened, open] = useState(false);
+  const [opened, setOpened] = useState(false);
   const [compared, setCompared] = useState(false);
   const accept = useAction(async () => {
     await store.getState().acceptKey(changed);
-    open(false);
-    accepted();
+    setOpened(false);
+    onAccepted();
   });
   const close = () => {
-    // a run or survey continues with an answer that was already given
+    // too late to cancel: a run or survey continues with the answer
     if (accept.busy) return;
-    open(false);
+    setOpened(false);
     setCompared(false);
   };
   return (
     <>
-      <Button size="xs" variant="default" onClick={() => open(true)}>
-        {words.compareKeys}
+      <Button size="xs" variant="default" onClick={() => setOpened(true)}>
+        {messages.compareKeys}
       </Button>
-      <Modal opened={opened} onClose={close} withCloseButton={false} size="lg" title={words.keyChanged(changed.host)}>
+      <Modal opened={opened} onClose={close} withCloseButton={false} size="lg" title={messages.keyChanged(changed.host)}>
         <p>
-          <Prose text={words.keyChangedLead} />
+          <Prose text={messages.keyChangedLead} />
         </p>
         <dl className="keys">
-          <dt>{words.keyBefore}</dt>
+          <dt>{messages.keyBefore}</dt>
           <dd className="mono">{changed.pinned}</dd>
-          <dt>{words.keyNow}</dt>
+          <dt>{messages.keyNow}</dt>
           <dd className="mono">{changed.found}</dd>
         </dl>
         <Checkbox
-          label={words.keyCompared}
+          label={messages.keyCompared}
           checked={compared}
           onChange={({ currentTarget: { checked } }) => setCompared(checked)}
         />
         <ProblemList problems={accept.problems} />
         <div className="dialog-actions">
           <Button variant="default" data-autofocus disabled={accept.busy} onClick={close}>
-            {words.cancel}
+            {messages.cancel}
           </Button>
           <Button color="red" disabled={!compared} loading={accept.busy} onClick={() => accept.run()}>
-            {words.acceptKey}
+            {messages.acceptKey}
           </Button>
         </div>
       </Modal>

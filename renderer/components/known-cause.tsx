@@ -5,30 +5,30 @@ import { useLanguage } from '../locales/language.tsx';
 import { Commands } from './copy-button.tsx';
 import { Prose } from './prose.tsx';
 
-/** The known cause of a problem: what it is, the line that contains it, and what to do. */
+/** The known cause of a problem: its description, the matching log line, and the remedies. */
 export function KnownCause({
-  recognised: { cause, line, named },
-  nameOf,
+  recognised: { cause, line, named: captures },
+  nameOf: renderName,
 }: {
   readonly recognised: Recognised;
   readonly nameOf?: ((name: string) => ReactNode) | undefined;
 }) {
-  const { what, todo } = cause.words[useLanguage()](...named);
-  const commands = cause.commands?.(...named) ?? [];
+  const { what, todo } = cause.words[useLanguage()](...captures);
+  const commands = cause.commands?.(...captures) ?? [];
   return (
     <div className="cause">
       <p>
         <strong>
-          <Prose text={what} nameOf={nameOf} />
+          <Prose text={what} nameOf={renderName} />
         </strong>
       </p>
       <p className="says">
         <span className="chip">{cause.of}</span> <mark>{line}</mark>
       </p>
       <ul>
-        {sentencesFor('window', todo).map((one) => (
-          <li key={one}>
-            <Prose text={one} nameOf={nameOf} />
+        {sentencesFor('window', todo).map((sentence) => (
+          <li key={sentence}>
+            <Prose text={sentence} nameOf={renderName} />
           </li>
         ))}
       </ul>

@@ -9,14 +9,14 @@ export const verdictTones: Readonly<Record<HealthReport['verdict'], 'ok' | 'warn
 };
 
 /** How long a good result stays green in the list of clusters, in ms. */
-const freshFor = 60 * 60_000;
-/** How far the engine's clock may be ahead of the window's, in ms. */
-const skew = 5 * 60_000;
+const freshMs = 60 * 60_000;
+/** How far the engine's clock may be ahead of the UI's, in ms. */
+const maxSkewMs = 5 * 60_000;
 
 /** The colour of a cluster's last known health. A good result loses it with time and with a later run; a bad one does not. */
 export function lastHealthTone(health: ClusterSummary['health'], now: number): '' | 'ok' | 'warn' | 'bad' {
   if (health === undefined) return '';
   const { verdict, at, isBeforeRun } = health;
-  const isFresh = !isBeforeRun && now - at < freshFor && at - now < skew;
+  const isFresh = !isBeforeRun && now - at < freshMs && at - now < maxSkewMs;
   return verdict === 'healthy' && !isFresh ? '' : verdictTones[verdict];
 }

@@ -3,13 +3,13 @@ import { Blank } from './states.tsx';
 import { useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 
-/** A screen whose script is loaded when it is first shown. If Barque has ended by then, `Instead` is shown, not an empty window. */
+/** Lazy-loads a screen. If loading fails because Barque has exited, renders `Fallback` instead of a blank page. */
 export const later = <Props,>(
   load: () => Promise<ComponentType<Props>>,
-  Instead: ComponentType<NoInfer<Props>> = () => <NotLoaded />,
-) => lazy(async () => ({ default: await load().catch(() => Instead) }));
+  Fallback: ComponentType<NoInfer<Props>> = () => <NotLoaded />,
+) => lazy(async () => ({ default: await load().catch(() => Fallback) }));
 
 export function NotLoaded() {
-  const words = useWords(shell);
-  return <Blank title={words.notLoaded} lead={words.notLoadedLead} />;
+  const messages = useWords(shell);
+  return <Blank title={messages.notLoaded} lead={messages.notLoadedLead} />;
 }

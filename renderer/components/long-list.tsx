@@ -5,16 +5,16 @@ import { useWords } from '../locales/language.tsx';
 import { mostWithoutFilter, textIn, wanted, worstFirst } from './filter.ts';
 
 /** The number of rows that fit into the smallest window. */
-const firstRows = 10;
-/** The most rows that are added in one frame. */
-const rowsAtOnce = 15;
+const defaultInitialRows = 10;
+/** The maximum number of rows added per frame. */
+const rowsPerFrame = 15;
 
 export interface ListOptions<Row> {
-  /** How many rows are shown at first. */
+  /** How many rows are shown initially. */
   readonly first?: number;
-  /** What is searched in a row; by default everything in it. */
+  /** The text that the filter matches; by default all values of the row. */
   readonly textOf?: (row: Row) => string;
-  /** How much a row needs attention. A list that is not shown whole begins with the highest. */
+  /** How much a row needs attention. A truncated list shows the most urgent rows first. */
   readonly urgency?: (row: Row) => number;
 }
 
@@ -22,60 +22,60 @@ export interface LongList<Row> {
   readonly shown: readonly Row[];
   /** A field to filter the list, if it is long. */
   readonly filter: ReactNode;
-  /** Below the list: a button for the other rows, or that nothing matches. */
+  /** Rendered below the list: the "Show all" button, or a note that nothing matches. */
   readonly more: ReactNode;
 }
 
 /**
- * The first rows of a long list, with a button for the others, and a field to filter it. A list with its own scroll bar would be a
- * second one on the page.
+ * Truncates a long list, with a "Show all" button and a filter input. A scrollable list would add a second scroll bar to the
+ * page.
  */
 export function useLongList<Row>(
   rows: readonly Row[],
-  { first = firstRows, textOf = textIn, urgency }: ListOptions<Row> = {},
+  { first = defaultInitialRows, textOf: getSearchText = textIn, urgency }: ListOptions<Row> = {},
 ): LongList<Row> {
-  const words = useWords(shared);
-  const [all, setAll] = useState(false);
-  const [typed, setTyped] = useState('');
+  const messages = useWords(shared);
+  const [showAll, setShowAll] = useState(false);
+  const [query, setQuery] = useState('');
   const isLong = rows.length > mostWithoutFilter;
   const sorted = urgency && rows.length > first ? worstFirst(rows, urgency) : rows;
-  const found = isLong ? wanted(sorted, typed, textOf) : sorted;
-  const isCut = !all && found.length > first;
-  const count = useGrowing(isCut ? first : found.length, first);
+  const matches = isLong ? wanted(sorted, query, getSearchText) : sorted;
+  const isTruncated = !showAll && matches.length > first;
+  const count = useIncrementalCount(isTruncated ? first : matches.length, first);
   return {
-    shown: found.slice(0, count),
+    shown: matches.slice(0, count),
     filter: isLong && (
       <TextInput
         className="filter"
         size="xs"
         type="search"
-        aria-label={words.filter}
-        placeholder={words.filter}
-        defaultValue={typed}
-        onChange={({ currentTarget: { value } }) => startTransition(() => setTyped(value))}
+        aria-label={messages.filter}
+        placeholder={messages.filter}
+        defaultValue={query}
+        onChange={({ currentTarget: { value } }) => startTransition(() => setQuery(value))}
       />
     ),
-    more: isCut ? (
+    more: isTruncated ? (
       <div className="more">
-        <Button size="xs" variant="subtle" onClick={() => setAll(true)}>
-          {words.showAll(found.length)}
+        <Button size="xs" variant="subtle" onClick={() => setShowAll(true)}>
+          {messages.showAll(matches.length)}
         </Button>
       </div>
     ) : (
-      isLong && found.length === 0 && <p className="more quiet">{words.noMatch}</p>
+      isLong && matches.length === 0 && <p className="more quiet">{messages.noMatch}</p>
     ),
   };
 }
 
-/** The number of rows to draw now: it grows from `least` to `count` frame by frame. */
-function useGrowing(count: number, least: number): number {
-  const [grown, setGrown] = useState(0);
-  const now = Math.min(count, Math.max(least, grown));
+/** Returns the number of rows to render: it grows from `min` to `count` frame by frame. */
+function useIncrementalCount(count: number, min: number): number {
+  const [rendered, setRendered] = useState(0);
+  const current = Math.min(count, Math.max(min, rendered));
   useEffect(() => {
-    const next = count <= least ? 0 : Math.min(count, now + rowsAtOnce);
-    if (next === grown) return undefined;
-    const frame = requestAnimationFrame(() => startTransition(() => setGrown(next)));
+    const next = count <= min ? 0 : Math.min(count, current + rowsPerFrame);
+    if (next === rendered) return undefined;
+    const frame = requestAnimationFrame(() => startTransition(() => setRendered(next)));
     return () => cancelAnimationFrame(frame);
-  }, [count, least, grown, now]);
-  return now;
+  }, [count, min, rendered, current]);
+  return current;
 }

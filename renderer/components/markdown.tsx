@@ -2,9 +2,9 @@ import { createContext, Fragment, useContext } from 'react';
 import { type Block, blocksOf, type Span } from '../../shared/model/text/markdown.ts';
 import { Commands } from './copy-button.tsx';
 
-/** The address in the window that a link in a document leads to; undefined where it leads out of the window, and is shown as text. */
+/** Maps a document's link to a URL in the UI. Returns undefined for links that leave the UI, which are rendered as text. */
 export type AddressOf = (to: string) => string | undefined;
-const Links = createContext<AddressOf>(() => undefined);
+const LinkContext = createContext<AddressOf>(() => undefined);
 
 /** A document that Barque wrote in Markdown. */
 export const Markdown = ({ text }: { readonly text: string }) => (
@@ -14,16 +14,22 @@ export const Markdown = ({ text }: { readonly text: string }) => (
 );
 
 /** Parts of a document, for a page that arranges them itself. */
-export const LinkedBlocks = ({ blocks, addressOf }: { readonly blocks: readonly Block[]; readonly addressOf: AddressOf }) => (
-  <Links value={addressOf}>
+export const LinkedBlocks = ({
+  blocks,
+  addressOf: resolveLink,
+}: {
+  readonly blocks: readonly Block[];
+  readonly addressOf: AddressOf;
+}) => (
+  <LinkContext value={resolveLink}>
     <Blocks blocks={blocks} />
-  </Links>
+  </LinkContext>
 );
 
 const Blocks = ({ blocks }: { readonly blocks: readonly Block[] }) =>
-  blocks.map((block, index) => <Part key={index} block={block} />);
+  blocks.map((block, index) => <BlockView key={index} block={block} />);
 
-function Part({ block }: { readonly block: Block }) {
+function BlockView({ block }: { readonly block: Block }) {
   switch (block.kind) {
     case 'heading': {
       // the page's own title and those of its panels come first
@@ -83,13 +89,13 @@ function Part({ block }: { readonly block: Block }) {
 }
 
 function Spans({ line }: { readonly line: readonly Span[] }) {
-  const addressOf = useContext(Links);
+  const resolveLink = useContext(LinkContext);
   return line.map(({ text, as: Tag = Fragment, to }, index) => {
-    const address = to === undefined ? undefined : addressOf(to);
-    return address === undefined ? (
+    const href = to === undefined ? undefined : resolveLink(to);
+    return href === undefined ? (
       <Tag key={index}>{text}</Tag>
     ) : (
-      <a key={index} href={address}>
+      <a key={index} href={href}>
         {text}
       </a>
     );

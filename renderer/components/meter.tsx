@@ -12,11 +12,11 @@ export const usedPercent = ({ free, size }: { readonly free: number; readonly si
   Math.round(100 * (1 - free / Math.max(1, size)));
 
 export function spaceTone({ free, size }: { readonly free: number; readonly size: number }): Tone {
-  const left = free / Math.max(1, size);
-  return left < littleSpace / 2 ? 'bad' : left < littleSpace ? 'warn' : 'ok';
+  const freeRatio = free / Math.max(1, size);
+  return freeRatio < littleSpace / 2 ? 'bad' : freeRatio < littleSpace ? 'warn' : 'ok';
 }
 
-/** A disk as a bar: what is filled is used, as in `df`. Sizes in bytes. */
+/** A bar for the used part of a disk, as in `df`. Sizes are in bytes. */
 export function DiskMeter({ label, ...space }: { readonly free: number; readonly size: number; readonly label: string }) {
   return <Meter share={usedPercent(space) / 100} tone={spaceTone(space)} label={label} />;
 }

@@ -4,18 +4,18 @@ import { isLongEnough, shortestPassphrase } from '../../shared/model/vault-passp
 import { clusterWords } from '../locales/cluster.ts';
 import { useWords } from '../locales/language.tsx';
 
-/** A new passphrase, typed twice; `choose` gets undefined while the two differ. */
+/** Inputs for a new passphrase and its confirmation; `onChange` receives undefined while they differ. */
 export function NewPassphrase({
   label,
-  choose,
+  choose: onChange,
 }: {
   readonly label: string;
   readonly choose: (passphrase: string | undefined) => void;
 }) {
-  const words = useWords(clusterWords);
-  const [typed, setTyped] = useState('');
-  const [repeated, setRepeated] = useState('');
-  const told = (first: string, second: string) => choose(isLongEnough(first) && first === second ? first : undefined);
+  const messages = useWords(clusterWords);
+  const [entered, setEntered] = useState('');
+  const [confirmation, setConfirmation] = useState('');
+  const notify = (first: string, second: string) => onChange(isLongEnough(first) && first === second ? first : undefined);
   return (
     <>
       <PasswordInput
@@ -23,22 +23,22 @@ export function NewPassphrase({
         label={label}
         required
         autoComplete="new-password"
-        description={words.passphraseRule(shortestPassphrase)}
-        value={typed}
+        description={messages.passphraseRule(shortestPassphrase)}
+        value={entered}
         onChange={({ currentTarget: { value } }) => {
-          setTyped(value);
-          told(value, repeated);
+          setEntered(value);
+          notify(value, confirmation);
         }}
       />
       <PasswordInput
-        label={words.repeat}
+        label={messages.repeat}
         required
         autoComplete="new-password"
-        value={repeated}
-        error={repeated !== '' && typed !== repeated ? words.differ : undefined}
+        value={confirmation}
+        error={confirmation !== '' && entered !== confirmation ? messages.differ : undefined}
         onChange={({ currentTarget: { value } }) => {
-          setRepeated(value);
-          told(typed, value);
+          setConfirmation(value);
+          notify(entered, value);
         }}
       />
     </>

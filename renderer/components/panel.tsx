@@ -3,7 +3,7 @@ import { useId, type ReactNode } from 'react';
 /** A titled section of a screen. */
 export function Panel({
   title,
-  aside,
+  aside: headerExtra,
   flush = false,
   children,
 }: {
@@ -20,7 +20,7 @@ export function Panel({
       {title !== undefined && (
         <div className="title">
           <h2 id={id}>{title}</h2>
-          {aside}
+          {headerExtra}
         </div>
       )}
       {flush ? children : <div className="inside">{children}</div>}

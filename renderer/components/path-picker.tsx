@@ -9,87 +9,97 @@ import { useLongList } from './long-list.tsx';
 import { Answer } from './states.tsx';
 
 type Entry = Output<'application.folder'>['entries'][number];
-/** What can be chosen: for a cluster a directory with a workspace, for a bundle a directory or a file. */
+/** What the picker selects. A workspace is a directory; a bundle is a directory or a file. */
 export type Wanted = 'bundle' | 'workspace' | 'folder' | 'file';
 
-const mark: Readonly<Record<Entry['kind'], string>> = { folder: '▸', file: '·', bundle: '◆', workspace: '◆' };
+const icons: Readonly<Record<Entry['kind'], string>> = { folder: '▸', file: '·', bundle: '◆', workspace: '◆' };
 const isFile = ({ kind, size }: Entry) => kind === 'file' || (kind === 'bundle' && size > 0);
-/** A click chooses it; on any other directory it opens that. */
-const isMeant = (entry: Entry, wanted: Wanted) =>
-  wanted === 'file' ? isFile(entry) : wanted !== 'folder' && entry.kind === wanted;
-const pathOf = (folder: string, name: string) =>
+/** Whether a click selects the entry. A click on any other directory opens it. */
+const isSelectable = (entry: Entry, target: Wanted) =>
+  target === 'file' ? isFile(entry) : target !== 'folder' && entry.kind === target;
+const joinPath = (folder: string, name: string) =>
   folder.endsWith('/') || folder.endsWith('\\') ? folder + name : `${folder}/${name}`;
 
-/** The most entries of a directory that are shown at once. */
-const mostEntries = 200;
+/** The maximum number of directory entries shown initially. */
+const maxEntries = 200;
 
 /** A button with a dialog for browsing the directories of the engine's machine; the same in a browser and on the desktop. */
 export function BrowseButton({
   title,
-  wanted,
-  choose,
+  wanted: target,
+  choose: onSelect,
   children,
-  ...look
+  ...buttonProps
 }: {
   readonly title: string;
   readonly wanted: Wanted;
   readonly choose: (path: string) => void;
-  /** What the button says; by default that it browses. */
+  /** The button's label; "Browse…" by default. */
   readonly children?: ReactNode;
   readonly 'aria-label'?: string;
 } & Pick<ButtonProps, 'variant' | 'size' | 'loading'>) {
-  const words = useWords(shared);
-  const [opened, open] = useState(false);
-  const take = (path: string) => {
-    open(false);
-    choose(path);
+  const messages = useWords(shared);
+  const [opened, setOpened] = useState(false);
+  const handleSelect = (path: string) => {
+    setOpened(false);
+    onSelect(path);
   };
   return (
     <>
-      <Button variant="default" {...look} onClick={() => open(true)}>
-        {children ?? words.browse}
+      <Button variant="default" {...buttonProps} onClick={() => setOpened(true)}>
+        {children ?? messages.browse}
       </Button>
-      <Modal opened={opened} onClose={() => open(false)} title={title} size="lg" closeButtonProps={{ 'aria-label': words.close }}>
-        <Folders wanted={wanted} choose={take} />
+      <Modal
+        opened={opened}
+        onClose={() => setOpened(false)}
+        title={title}
+        size="lg"
+        closeButtonProps={{ 'aria-label': messages.close }}
+      >
+        <Folders wanted={target} choose={handleSelect} />
       </Modal>
     </>
   );
 }
 
-function Folders({ wanted, choose }: { readonly wanted: Wanted; readonly choose: (path: string) => void }) {
-  const words = useWords(shared);
+function Folders({ wanted: target, choose: onSelect }: { readonly wanted: Wanted; readonly choose: (path: string) => void }) {
+  const messages = useWords(shared);
   const [path, setPath] = useState<string | undefined>(undefined);
-  const [typed, setTyped] = useState<string | undefined>(undefined);
-  const [folder, again] = useCall(path ?? '', (engine, signal) =>
+  const [pathInput, setPathInput] = useState<string | undefined>(undefined);
+  const [folder, refetch] = useCall(path ?? '', (engine, signal) =>
     engine['application.folder'](path === undefined ? {} : { path }, signal),
   );
-  const here = folder.state === 'answered' ? folder.answer.path : (path ?? '');
-  const go = (to: string) => {
+  const currentPath = folder.state === 'answered' ? folder.answer.path : (path ?? '');
+  const navigate = (to: string) => {
     setPath(to);
-    setTyped(undefined);
+    setPathInput(undefined);
   };
-  const submit = (event: SubmitEvent) => {
+  const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
     // the picker may be opened from another form, which is to stay open
     event.stopPropagation();
-    if (typed !== undefined && typed.trim() !== '') go(typed.trim());
+    if (pathInput !== undefined && pathInput.trim() !== '') navigate(pathInput.trim());
   };
   return (
     <div className="picker">
-      <form className="where" onSubmit={submit}>
-        <TextInput label={words.path} value={typed ?? here} onChange={(event) => setTyped(event.currentTarget.value)} />
-        <Button type="submit" variant="default" disabled={typed === undefined}>
-          {words.go}
+      <form className="where" onSubmit={handleSubmit}>
+        <TextInput
+          label={messages.path}
+          value={pathInput ?? currentPath}
+          onChange={(event) => setPathInput(event.currentTarget.value)}
+        />
+        <Button type="submit" variant="default" disabled={pathInput === undefined}>
+          {messages.go}
         </Button>
-        {wanted !== 'file' && (
-          <Button onClick={() => choose(typed?.trim() ?? here)} disabled={here === ''}>
-            {words.chooseThisFolder}
+        {target !== 'file' && (
+          <Button onClick={() => onSelect(pathInput?.trim() ?? currentPath)} disabled={currentPath === ''}>
+            {messages.chooseThisFolder}
           </Button>
         )}
       </form>
       <div className="entries">
-        <Answer of={folder} again={again}>
-          {(listed) => <Entries key={listed.path} folder={listed} wanted={wanted} choose={choose} go={go} />}
+        <Answer of={folder} again={refetch}>
+          {(listing) => <Entries key={listing.path} folder={listing} wanted={target} choose={onSelect} go={navigate} />}
         </Answer>
       </div>
     </div>
@@ -98,49 +108,49 @@ function Folders({ wanted, choose }: { readonly wanted: Wanted; readonly choose:
 
 function Entries({
   folder: { path, parent, entries },
-  wanted,
-  choose,
-  go,
+  wanted: target,
+  choose: onSelect,
+  go: navigate,
 }: {
   readonly folder: Output<'application.folder'>;
   readonly wanted: Wanted;
   readonly choose: (path: string) => void;
   readonly go: (path: string) => void;
 }) {
-  const words = useWords(shared);
+  const messages = useWords(shared);
   const language = useLanguage();
-  const { shown, filter, more } = useLongList(entries, { first: mostEntries, textOf: ({ name }) => name });
+  const { shown: visibleRows, filter, more: showMore } = useLongList(entries, { first: maxEntries, textOf: ({ name }) => name });
   return (
     <>
       {filter}
       <ul>
         {parent !== undefined && (
           <li>
-            <button type="button" onClick={() => go(parent)}>
+            <button type="button" onClick={() => navigate(parent)}>
               <span aria-hidden>↑</span>
-              <span>{words.up}</span>
+              <span>{messages.up}</span>
             </button>
           </li>
         )}
-        {shown.map((entry) => (
+        {visibleRows.map((entry) => (
           <li key={entry.name}>
             <button
               type="button"
-              disabled={isFile(entry) && !isMeant(entry, wanted)}
-              onClick={() => (isMeant(entry, wanted) ? choose : go)(pathOf(path, entry.name))}
+              disabled={isFile(entry) && !isSelectable(entry, target)}
+              onClick={() => (isSelectable(entry, target) ? onSelect : navigate)(joinPath(path, entry.name))}
             >
               <span aria-hidden className={`kind-${entry.kind}`}>
-                {mark[entry.kind]}
+                {icons[entry.kind]}
               </span>
               <span>{entry.name}</span>
-              <span className={`kind-${entry.kind}`}>{entry.kind === 'file' ? '' : words.kinds[entry.kind]}</span>
+              <span className={`kind-${entry.kind}`}>{entry.kind === 'file' ? '' : messages.kinds[entry.kind]}</span>
               <span className="quiet number">{isFile(entry) ? bytes(entry.size, language) : ''}</span>
             </button>
           </li>
         ))}
-        {entries.length === 0 && <li className="blank">{words.emptyFolder}</li>}
+        {entries.length === 0 && <li className="blank">{messages.emptyFolder}</li>}
       </ul>
-      {more}
+      {showMore}
     </>
   );
 }

@@ -7,37 +7,43 @@ import { deploy } from '../locales/deploy.ts';
 import { useWords } from '../locales/language.tsx';
 import { useCluster } from '../store/use-cluster.tsx';
 
-/** The simulated hosts; none for a real cluster, and until they are known. */
+/** Returns the simulated hosts; empty for a real cluster, and while loading. */
 export function usePracticeHosts(): readonly PracticeHost[] {
   const { dir, practice } = useCluster(({ summary }) => summary);
   const [hosts] = useCall(dir, async (engine, signal) => (practice ? engine['practice.hosts']({ dir }, signal) : []));
   return hosts.state === 'answered' ? hosts.answer : [];
 }
 
-/** The simulated host of a row. After a replacement it has another name than the node. */
+/** Finds the simulated host of a node row. After a replacement, the host's name differs from the node's. */
 export const hostOf = (hosts: readonly PracticeHost[], row: NodeDraft | undefined): PracticeHost | undefined =>
   hosts.find(({ nodeAddress }) => nodeAddress === row?.nodeAddress);
 
-/** In practice, where the host of a node has a simulated fault: the button that removes it. */
-export function PracticeRepair({ node, repaired }: { readonly node: string | undefined; readonly repaired: () => void }) {
-  const words = useWords(deploy);
+/** In practice mode, a button that clears the simulated faults of a node's host. */
+export function PracticeRepair({
+  node,
+  repaired: onRepaired,
+}: {
+  readonly node: string | undefined;
+  readonly repaired: () => void;
+}) {
+  const messages = useWords(deploy);
   const { dir, practice } = useCluster(({ summary }) => summary);
   const row = useCluster(({ draft }) => draft.nodes.find(({ name }) => name === node));
-  const [faults, again] = useCall(`${dir} ${row?.nodeAddress ?? ''}`, async (engine, signal) => {
+  const [faults, refetch] = useCall(`${dir} ${row?.nodeAddress ?? ''}`, async (engine, signal) => {
     if (!practice) return [];
     const host = hostOf(await engine['practice.hosts']({ dir }, signal), row);
     return (await engine['practice.faults']({ dir }, signal)).filter((fault) => fault.host === host?.name);
   });
-  const found = faults.state === 'answered' ? faults.answer : [];
+  const activeFaults = faults.state === 'answered' ? faults.answer : [];
   const repair = useAction(async (engine, signal) => {
-    for (const { host, fault } of found) await engine['practice.mend']({ dir, host, fault }, signal);
-    again();
-    repaired();
+    for (const { host, fault } of activeFaults) await engine['practice.mend']({ dir, host, fault }, signal);
+    refetch();
+    onRepaired();
   });
-  if (found.length === 0) return null;
+  if (activeFaults.length === 0) return null;
   return (
     <Button size="xs" variant="default" loading={repair.busy} onClick={() => repair.run()}>
-      {words.repair}
+      {messages.repair}
     </Button>
   );
 }

@@ -15,16 +15,16 @@ import { useCauses } from './use-causes.ts';
 
 export interface ProblemCardProps {
   readonly problem: Problem;
-  /** The same problem with other things; what was found of each is listed. */
+  /** More occurrences of the problem; the card lists each one's found value. */
   readonly others?: readonly Problem[] | undefined;
   /** The hosts with the same problem; by default the problem's own host. */
   readonly hosts?: readonly string[] | undefined;
-  /** The severity; by default that of a blocker. */
+  /** Defaults to `blocker`. */
   readonly severity?: 'blocker' | 'warning' | 'accepted' | undefined;
   /** Tries the failed action again. */
   readonly retry?: (() => void) | undefined;
   readonly retrying?: boolean | undefined;
-  /** More actions: buttons. */
+  /** Additional action buttons. */
   readonly children?: ReactNode;
 }
 
@@ -38,15 +38,15 @@ export function ProblemCard({
   retrying = false,
   children,
 }: ProblemCardProps) {
-  const words = useWords(shared);
+  const messages = useWords(shared);
   const text = explainInWindow(problem, useLanguage());
-  const title = useId();
+  const titleId = useId();
   const evidence = problem.evidence ?? [];
   const causes = useCauses(problem);
   const [cause] = causes;
   const store = useContext(ClusterContext);
   const Unlock = useContext(UnlockContext);
-  const unlocked = () => {
+  const handleUnlocked = () => {
     store
       ?.getState()
       .askKept()
@@ -54,25 +54,25 @@ export function ProblemCard({
     retry?.();
   };
   const unlock = problem.code === 'vault.locked' && store !== undefined && Unlock !== undefined && (
-    <Unlock dir={store.getState().summary.dir} unlocked={unlocked} isNext />
+    <Unlock dir={store.getState().summary.dir} unlocked={handleUnlocked} isNext />
   );
   const Sync = useContext(SyncContext);
   const sync = ['workspace.stale', 'cluster.no-record'].includes(problem.code) && Sync !== undefined && (
     <Sync synced={() => retry?.()} />
   );
-  const Named = useContext(NameContext);
-  const nameOf = Named && ((name: string) => <Named name={name} host={problem.host} />);
+  const SettingName = useContext(NameContext);
+  const renderName = SettingName && ((name: string) => <SettingName name={name} host={problem.host} />);
   return (
-    <article className={`problem ${severity}`} aria-labelledby={title}>
+    <article className={`problem ${severity}`} aria-labelledby={titleId}>
       <header>
         {problem.host !== undefined && hosts.length < 2 && <span className="host">{problem.host}</span>}
-        <h3 id={title}>{text.what}</h3>
+        <h3 id={titleId}>{text.what}</h3>
         <code>{problem.code}</code>
       </header>
-      {cause !== undefined && <KnownCause recognised={cause} nameOf={nameOf} />}
+      {cause !== undefined && <KnownCause recognised={cause} nameOf={renderName} />}
       {isNotice(problem) && hosts.length > 1 && (
         <dl>
-          <dt>{words.hosts(hosts.length)}</dt>
+          <dt>{messages.hosts(hosts.length)}</dt>
           <Hosts names={hosts} />
         </dl>
       )}
@@ -86,23 +86,23 @@ export function ProblemCard({
         <dl>
           {hosts.length > 1 && (
             <>
-              <dt>{words.hosts(hosts.length)}</dt>
+              <dt>{messages.hosts(hosts.length)}</dt>
               <Hosts names={hosts} />
             </>
           )}
-          <dt>{words.found}</dt>
-          <Found problems={[problem, ...others]} />
-          <dt>{words.expected}</dt>
+          <dt>{messages.found}</dt>
+          <FoundValues problems={[problem, ...others]} />
+          <dt>{messages.expected}</dt>
           <dd>
             <Prose text={text.expected} />
           </dd>
         </dl>
       )}
       {text.remedies.length > 0 && (
-        <ul className="remedies" aria-label={words.remedies}>
+        <ul className="remedies" aria-label={messages.remedies}>
           {text.remedies.map((remedy) => (
             <li key={remedy}>
-              <Prose text={remedy} nameOf={nameOf} />
+              <Prose text={remedy} nameOf={renderName} />
             </li>
           ))}
         </ul>
@@ -114,7 +114,7 @@ export function ProblemCard({
           {sync}
           {retry !== undefined && (
             <Button size="xs" variant="default" onClick={retry} loading={retrying}>
-              {words.retry}
+              {messages.retry}
             </Button>
           )}
           {children}
@@ -125,45 +125,42 @@ export function ProblemCard({
 }
 
 function Hosts({ names }: { readonly names: readonly string[] }) {
-  const { shown, filter, more } = useLongList(names, { first: mostWithoutFilter });
+  const { shown: visibleRows, filter, more: showMore } = useLongList(names, { first: mostWithoutFilter });
   return (
     <dd className="hosts">
       {filter}
-      {shown.map((host) => (
+      {visibleRows.map((host) => (
         <span key={host} className="chip mono">
           {host}
         </span>
       ))}
-      {more}
+      {showMore}
     </dd>
   );
 }
 
-/** The number of things that are listed at first. */
-const firstFound = 5;
+/** The number of found values shown initially. */
+const initialFoundCount = 5;
 
-/** What was found, each thing once. */
-function Found({ problems }: { readonly problems: readonly Problem[] }) {
+/** The distinct found values of the problems. */
+function FoundValues({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
   const found = [...new Set(problems.map((one) => explainInWindow(one, language).found))];
-  const { shown, filter, more } = useLongList(found, { first: firstFound });
+  const { shown: visibleRows, filter, more: showMore } = useLongList(found, { first: initialFoundCount });
   return (
     <dd>
       {filter}
-      {shown.map((text) => (
+      {visibleRows.map((text) => (
         <div key={text}>
           <Prose text={text} />
         </div>
       ))}
-      {more}
+      {showMore}
     </dd>
   );
 }
 
-/**
- * Several problems, one card for all with the same text but for what was found; screen readers announce new ones. Empty if there
- * are none.
- */
+/** Renders problems as cards, merging those that differ only in the found value. Screen readers announce new cards. */
 export function ProblemList({
   problems,
   retry,

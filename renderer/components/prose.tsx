@@ -3,11 +3,11 @@ import { Fragment, type ReactNode } from 'react';
 /**
  * A sentence with commands and names in backticks, as in the command line's texts, shown in a monospaced font. If the backticks
  * do not match, the text is shown unchanged.
- * @param nameOf renders the text between backticks in another way
+ * @param renderName overrides how the text between backticks is rendered
  */
 export function Prose({
   text,
-  nameOf = code,
+  nameOf: renderName = renderCode,
 }: {
   readonly text: string;
   readonly nameOf?: ((name: string) => ReactNode) | undefined;
@@ -15,7 +15,7 @@ export function Prose({
   const pieces = text.split('`');
   if (pieces.length % 2 === 0) return text;
   // every second part is between backticks
-  return pieces.map((piece, i) => <Fragment key={i}>{i % 2 === 1 ? nameOf(piece) : piece}</Fragment>);
+  return pieces.map((piece, i) => <Fragment key={i}>{i % 2 === 1 ? renderName(piece) : piece}</Fragment>);
 }
 
-const code = (name: string) => <code>{name}</code>;
+const renderCode = (name: string) => <code>{name}</code>;

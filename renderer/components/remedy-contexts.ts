@@ -3,18 +3,20 @@ import { createContext, type ReactNode } from 'react';
 export interface UnlockProps {
   readonly dir: string;
   readonly unlocked: () => void;
-  /** Whether it is the most likely action on its screen. */
+  /** Whether it is the screen's primary action. */
   readonly isNext?: boolean;
 }
 
-/** The button that asks for the passphrase of a cluster's vault, for the card of a problem: the dialog behind it has such cards itself. */
+/**
+ * Provides the vault's unlock button to problem cards. An import would be a cycle: the unlock dialog renders problem cards too.
+ */
 export const UnlockContext = createContext<((props: UnlockProps) => ReactNode) | undefined>(undefined);
 
 export interface SyncProps {
   readonly synced: () => void;
 }
 
-/** The button that brings a stale workspace up to date, for the same reason. */
+/** Provides the button that syncs a stale workspace; a context for the same reason. */
 export const SyncContext = createContext<((props: SyncProps) => ReactNode) | undefined>(undefined);
 
 export interface NameProps {
@@ -22,5 +24,8 @@ export interface NameProps {
   readonly host: string | undefined;
 }
 
-/** A name in a problem's text, as a link to its field. Only an open cluster has fields, and their labels are too large for the first page. */
+/**
+ * Provides the component that links a setting in a problem's text to its field. Only an open cluster has fields, and their labels
+ * are too large for the initial load.
+ */
 export const NameContext = createContext<((props: NameProps) => ReactNode) | undefined>(undefined);

@@ -1,14 +1,14 @@
-/** One or several items of a kind. */
+/** A non-empty array. */
 export type Some<T> = readonly [T, ...T[]];
 
-/** Groups equal items, in the order in which they first occur. */
-export function same<T>(all: readonly T[], said: (one: T) => object): Some<T>[] {
-  const found = new Map<string, [T, ...T[]]>();
-  for (const one of all) {
-    const key = JSON.stringify(said(one));
-    const others = found.get(key);
-    if (others === undefined) found.set(key, [one]);
-    else others.push(one);
+/** Groups items whose keys are equal as JSON, in order of first occurrence. */
+export function same<T>(items: readonly T[], getKey: (item: T) => object): Some<T>[] {
+  const groups = new Map<string, [T, ...T[]]>();
+  for (const item of items) {
+    const key = JSON.stringify(getKey(item));
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
   }
-  return [...found.values()];
+  return [...groups.values()];
 }

@@ -1,19 +1,19 @@
 /** Saves a text as a file through the browser, to a place that the operator chooses. */
 export const saveText = (name: string, type: string, text: string): void => save(name, `${type};charset=utf-8`, [text]);
 
-const office = 'application/vnd.openxmlformats-officedocument';
-const types: Readonly<Record<string, string>> = {
-  docx: `${office}.wordprocessingml.document`,
-  xlsx: `${office}.spreadsheetml.sheet`,
+const officeMimePrefix = 'application/vnd.openxmlformats-officedocument';
+const mimeTypes: Readonly<Record<string, string>> = {
+  docx: `${officeMimePrefix}.wordprocessingml.document`,
+  xlsx: `${officeMimePrefix}.spreadsheetml.sheet`,
   zip: 'application/zip',
 };
 
-/** Saves a file from its pieces in base64, with a type that follows from its name. */
-export const saveBytes = (name: string, pieces: readonly string[]): void =>
+/** Saves a file from base64 chunks; the extension determines the MIME type. */
+export const saveBytes = (name: string, chunks: readonly string[]): void =>
   save(
     name,
-    types[name.split('.').at(-1) ?? ''] ?? 'application/octet-stream',
-    pieces.map((piece) => Uint8Array.from(atob(piece), (character) => character.charCodeAt(0))),
+    mimeTypes[name.split('.').at(-1) ?? ''] ?? 'application/octet-stream',
+    chunks.map((chunk) => Uint8Array.from(atob(chunk), (character) => character.charCodeAt(0))),
   );
 
 function save(name: string, type: string, content: BlobPart[]): void {

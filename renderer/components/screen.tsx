@@ -1,13 +1,13 @@
 import type { ReactNode } from 'react';
 
-/** A screen: title, content, and actions at the bottom, the most likely one last. */
+/** The layout of a screen: title, content, and an action bar with the primary action last. */
 export const Screen = ({
   title,
   lead,
-  aside,
-  why,
+  aside: headerExtra,
+  why: actionHint,
   actions,
-  takes = 'column',
+  takes: layout = 'column',
   children,
 }: {
   readonly title: string;
@@ -21,8 +21,8 @@ export const Screen = ({
   readonly takes?: 'column' | 'width' | 'window';
   readonly children: ReactNode;
 }) => (
-  <div className={`screen ${takes}`}>
-    {/* What is scrolled can be scrolled with the keyboard. */}
+  <div className={`screen ${layout}`}>
+    {/* Focusable, so that it can be scrolled with the keyboard. */}
     <div className="body" tabIndex={0}>
       <div className="column">
         <div className="heading">
@@ -30,16 +30,16 @@ export const Screen = ({
             <h1>{title}</h1>
             {lead !== undefined && <p className="lead">{lead}</p>}
           </div>
-          {aside}
+          {headerExtra}
         </div>
         {children}
       </div>
     </div>
     {actions !== undefined && (
       <div className="actions">
-        {why !== undefined && (
+        {actionHint !== undefined && (
           <span className="why" role="status">
-            {why}
+            {actionHint}
           </span>
         )}
         {actions}

@@ -7,12 +7,12 @@ export const areServices = (names: readonly string[]): boolean => names.every((n
 
 /** The Services whose availability an operation measures. */
 export function ServicesInput({ value, onChange }: { readonly value: string[]; readonly onChange: (names: string[]) => void }) {
-  const words = useWords(operationWords);
+  const messages = useWords(operationWords);
   return (
     <TagsInput
-      label={words.services}
-      description={words.servicesHint}
-      error={!areServices(value) && words.servicesWrong}
+      label={messages.services}
+      description={messages.servicesHint}
+      error={!areServices(value) && messages.servicesInvalid}
       maxTags={mostServices}
       value={value}
       onChange={onChange}

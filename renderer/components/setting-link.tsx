@@ -7,8 +7,8 @@ import type { NameProps } from './remedy-contexts.ts';
 import { settingNamed, type Setting, settingsIn } from './settings.ts';
 
 /**
- * A name in a problem's text: a setting is shown with its label in the wizard and leads to its field, that of its host if it
- * belongs to a node. Every other name is shown in a monospaced font.
+ * Renders a name from a problem's text. A setting becomes a link to its field, with the wizard's label; a node's setting links to
+ * that node's field. Any other name is shown in a monospaced font.
  */
 export function Named({ name, host }: NameProps) {
   const setting = settingNamed(name, useLanguage());

@@ -24,59 +24,64 @@ export function settingsIn(language: Language): Readonly<Record<string, Setting>
   const { endpoint } = after[language];
   const { steps } = shell[language];
   const [network, nodes, registry] = [networkWords[language], nodesWords[language], registryWords[language]];
-  const at = (field: string, ...label: readonly string[]): [string, Setting] => [field, { step: 'network', label, field }];
-  const onNodes = (field: string, label: string): [string, Setting] => [
+  const networkField = (field: string, ...label: readonly string[]): [string, Setting] => [
+    field,
+    { step: 'network', label, field },
+  ];
+  const nodesField = (field: string, label: string): [string, Setting] => [
     field,
     { step: 'nodes', label: [steps.nodes, label], field },
   ];
-  const ofComponents = [
+  const componentFields = [
     ...endpointChoices.map((choice) => ({ choice, part: 'endpoint', title: endpoint })),
     ...networkChoices.map((choice) => ({ choice, part: 'network', title: network.networks })),
     ...registryChoices.map((choice) => ({ choice, part: 'registry', title: registry.registry })),
   ].flatMap(({ choice, part, title }) =>
     fieldsOf(choice).flatMap(({ key, words }) =>
-      words === undefined ? [] : [at(`${part}.${key}`, title, words.label[language])],
+      words === undefined ? [] : [networkField(`${part}.${key}`, title, words.label[language])],
     ),
   );
   const all: readonly (readonly [string, Setting])[] = [
-    ...ofComponents,
-    ...formFields.map(({ draftField, panel, label }) => at(draftField, ...(panel ? [network[panel]] : []), label[language])),
+    ...componentFields,
+    ...formFields.map(({ draftField, panel, label }) =>
+      networkField(draftField, ...(panel ? [network[panel]] : []), label[language]),
+    ),
     ['kubernetes', { step: 'package', label: [steps.package] }],
     ['nodes', { step: 'nodes', label: [steps.nodes], field: 'nodes' }],
-    onNodes('access.user', nodes.user),
-    onNodes('access.auth', nodes.auth),
-    onNodes('access.become', nodes.become),
-    onNodes('bastion.address', nodes.bastion),
-    onNodes('bastion.port', nodes.bastion),
-    onNodes('bastion.user', nodes.bastion),
-    onNodes('bastion.login', nodes.bastion),
-    onNodes('bastion.auth', nodes.bastion),
-    ...['address', 'port', 'user', 'auth'].map((key) => onNodes(`bastion.via.${key}`, nodes.viaAddress)),
-    ...Object.entries(nodes.columns).map(([column, label]) => onNodes(column, label)),
-    at('endpoint.kind', endpoint),
-    at('endpoint.address', endpoint, network.address),
-    at('endpoint.name', endpoint, network.name),
-    ...declaredHosts.map(({ words }) => at(`endpoint.${endpointHostsKey}`, endpoint, words.field.label[language])),
-    at('endpoint.port', endpoint, network.port),
+    nodesField('access.user', nodes.user),
+    nodesField('access.auth', nodes.auth),
+    nodesField('access.become', nodes.become),
+    nodesField('bastion.address', nodes.bastion),
+    nodesField('bastion.port', nodes.bastion),
+    nodesField('bastion.user', nodes.bastion),
+    nodesField('bastion.login', nodes.bastion),
+    nodesField('bastion.auth', nodes.bastion),
+    ...['address', 'port', 'user', 'auth'].map((key) => nodesField(`bastion.via.${key}`, nodes.viaAddress)),
+    ...Object.entries(nodes.columns).map(([column, label]) => nodesField(column, label)),
+    networkField('endpoint.kind', endpoint),
+    networkField('endpoint.address', endpoint, network.address),
+    networkField('endpoint.name', endpoint, network.name),
+    ...declaredHosts.map(({ words }) => networkField(`endpoint.${endpointHostsKey}`, endpoint, words.field.label[language])),
+    networkField('endpoint.port', endpoint, network.port),
     // the field is shown if there is a choice
-    ...(networkChoices.length > 1 ? [at('podNetwork', network.podNetwork)] : []),
-    at('parent', network.parent),
-    at('volumes', network.applications),
-    at('nfsExport', network.applications),
-    at('addressPool', network.applications),
-    at('more', network.more),
-    at('backup.interval', network.backup, network.interval),
-    at('backup.retention', network.backup, network.retention),
-    at('time.source', network.time, network.source),
-    at('time.servers', network.time, network.servers),
-    at('registry.kind', registry.registry),
-    at('registry.address', registry.registry, registry.address),
-    at('registry.port', registry.registry, registry.port),
-    at('registry.project', registry.registry, registry.project),
+    ...(networkChoices.length > 1 ? [networkField('podNetwork', network.podNetwork)] : []),
+    networkField('parent', network.parent),
+    networkField('volumes', network.applications),
+    networkField('nfsExport', network.applications),
+    networkField('addressPool', network.applications),
+    networkField('more', network.more),
+    networkField('backup.interval', network.backup, network.interval),
+    networkField('backup.retention', network.backup, network.retention),
+    networkField('time.source', network.time, network.source),
+    networkField('time.servers', network.time, network.servers),
+    networkField('registry.kind', registry.registry),
+    networkField('registry.address', registry.registry, registry.address),
+    networkField('registry.port', registry.registry, registry.port),
+    networkField('registry.project', registry.registry, registry.project),
     ['registry.ca', { step: 'network', label: [registry.registry, registry.trust], field: 'registry.trust' }],
     ['registry.plainHttp', { step: 'network', label: [registry.registry, registry.trust], field: 'registry.trust' }],
-    at('registry.tokenHost', registry.registry, registry.tokenHost),
-    at('registry.user', registry.registry, registry.user),
+    networkField('registry.tokenHost', registry.registry, registry.tokenHost),
+    networkField('registry.user', registry.registry, registry.user),
     ['registry.login.secret', { step: 'network', label: [registry.registry, nodes.password], field: 'registry.secret' }],
   ];
   return Object.fromEntries(all);
@@ -88,14 +93,14 @@ export const isSetting = (name: string): boolean => {
   return /^[A-Za-z.]+$/.test(name) && (Object.hasOwn(clusterSpec.shape, first) || Object.hasOwn(nodeSpec.shape, first));
 };
 
-const nothingMerged = { all: undefined, rows: [{ key: '', more: undefined }] };
+const noMergedSettings = { all: undefined, rows: [{ key: '', more: undefined }] };
 
-/** The setting that a problem names, by its path in the draft or in the spec; undefined for any other name. */
+/** Finds a setting by its path in the draft or in the spec; undefined for any other name. */
 export function settingNamed(name: string, language: Language): Setting | undefined {
   const settings = settingsIn(language);
   if (Object.hasOwn(settings, name)) return settings[name];
   if (!isSetting(name)) return undefined;
   const [first = ''] = name.split('.');
   const path = Object.hasOwn(clusterSpec.shape, first) ? name : `nodes[0].${name}`;
-  return settings[placeOf(path, nothingMerged).field];
+  return settings[placeOf(path, noMergedSettings).field];
 }

@@ -5,9 +5,9 @@ import { lastHealthTone } from './last-health.ts';
 import { useNow } from './use-now.ts';
 import { stateWords } from '../../shared/cluster/problems/words.ts';
 
-type Shown = Stage | 'paused' | 'cancelled';
+type DisplayStage = Stage | 'paused' | 'cancelled';
 
-const tone: Readonly<Record<Shown, string>> = {
+const tones: Readonly<Record<DisplayStage, string>> = {
   survey: '',
   draft: '',
   running: 'run',
@@ -18,9 +18,9 @@ const tone: Readonly<Record<Shown, string>> = {
   finished: '',
 };
 
-/** The state of a cluster; of a deployed one, its last known health and a later run that did not succeed. */
+/** Chips for a cluster's stage. For a deployed cluster: its last known health, and the latest run if that did not succeed. */
 export function StageChips({
-  of: { stage, stands, run, condition, health },
+  of: { stage, stands: isDeployed, run, condition, health },
 }: {
   readonly of: Pick<ClusterSummary, 'stage' | 'stands' | 'run' | 'condition' | 'health'>;
 }) {
@@ -34,16 +34,17 @@ export function StageChips({
       </span>
     );
   const isCancelled = stage === 'interrupted' && run?.outcome === 'cancelled';
-  const shown: Shown = stage === 'running' && run?.paused === true ? 'paused' : isCancelled ? 'cancelled' : stage;
-  const later = shown === 'survey' || shown === 'draft' || shown === 'finished' ? undefined : shown;
-  if (!stands) return <span className={`chip ${tone[shown]}`}>{stages[shown]}</span>;
+  const displayStage: DisplayStage = stage === 'running' && run?.paused === true ? 'paused' : isCancelled ? 'cancelled' : stage;
+  const unfinishedRun =
+    displayStage === 'survey' || displayStage === 'draft' || displayStage === 'finished' ? undefined : displayStage;
+  if (!isDeployed) return <span className={`chip ${tones[displayStage]}`}>{stages[displayStage]}</span>;
   const colour = lastHealthTone(health, now);
   return (
     <>
       <span className={`chip ${colour}`}>
         {health === undefined ? neverChecked : colour === '' ? wasHealthy : verdicts[health.verdict]}
       </span>{' '}
-      {later && <span className={`chip ${tone[later]}`}>{laterRun[later]}</span>}
+      {unfinishedRun && <span className={`chip ${tones[unfinishedRun]}`}>{laterRun[unfinishedRun]}</span>}
     </>
   );
 }

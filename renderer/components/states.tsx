@@ -5,7 +5,7 @@ import { useWords } from '../locales/language.tsx';
 import { shared } from '../locales/shared.ts';
 import { ProblemList } from './problem-card.tsx';
 
-/** An empty state: what will be here, and what to do for it. */
+/** An empty state: what will appear here, and the action that leads to it. */
 export const Blank = ({
   title,
   lead,
@@ -23,20 +23,20 @@ export const Blank = ({
 );
 
 /** Shown while content is loading. */
-export function Loading({ what }: { readonly what?: string }) {
-  const words = useWords(shared);
+export function Loading({ what: label }: { readonly what?: string }) {
+  const messages = useWords(shared);
   return (
     <div className="blank" role="status">
       <Loader size="sm" type="dots" aria-hidden />
-      <span>{what ?? words.loading}</span>
+      <span>{label ?? messages.loading}</span>
     </div>
   );
 }
 
-/** The answer of a request; before that a loading message, or the error with a button to try again. */
+/** Renders a query's result, a loading indicator, or its error with a retry button. */
 export function Answer<T>({
-  of,
-  again,
+  of: query,
+  again: onRetry,
   loading,
   children,
 }: {
@@ -45,12 +45,12 @@ export function Answer<T>({
   readonly loading?: string;
   readonly children: (answer: T) => ReactNode;
 }) {
-  switch (of.state) {
+  switch (query.state) {
     case 'loading':
       return loading === undefined ? <Loading /> : <Loading what={loading} />;
     case 'failed':
-      return <ProblemList problems={of.problems} retry={again} />;
+      return <ProblemList problems={query.problems} retry={onRetry} />;
     case 'answered':
-      return children(of.answer);
+      return children(query.answer);
   }
 }

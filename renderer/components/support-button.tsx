@@ -8,53 +8,53 @@ import { ProblemList } from './problem-card.tsx';
 import { Saved } from './saved.tsx';
 import { saveMade } from './use-save-export.ts';
 
-/** Makes a support bundle. */
+/** A button and dialog that create a support bundle. */
 export function SupportButton() {
-  const words = useWords(shared);
+  const messages = useWords(shared);
   const store = useClusterStore();
-  const [opened, open] = useState(false);
-  const [hideAddresses, setHide] = useState(false);
-  const [made, setMade] = useState<{ readonly path: string; readonly missing: number } | undefined>(undefined);
-  const make = useAction(async (engine, signal) => {
+  const [opened, setOpened] = useState(false);
+  const [hideAddresses, setHideAddresses] = useState(false);
+  const [created, setCreated] = useState<{ readonly path: string; readonly missing: number } | undefined>(undefined);
+  const create = useAction(async (engine, signal) => {
     const { dir } = store.getState().summary;
-    setMade(undefined);
+    setCreated(undefined);
     for await (const item of engine['support.make']({ dir, hideAddresses }, signal)) {
       if (item.type === 'question') store.getState().ask(item.question);
       else {
-        setMade({ path: item.path, missing: item.unreachable.length });
+        setCreated({ path: item.path, missing: item.unreachable.length });
         await saveMade(engine, dir, item.path, signal);
       }
     }
   });
   return (
     <>
-      <Button size="xs" variant="default" onClick={() => open(true)}>
-        {words.support}
+      <Button size="xs" variant="default" onClick={() => setOpened(true)}>
+        {messages.support}
       </Button>
       <Modal
         opened={opened}
-        onClose={() => open(false)}
-        title={words.supportTitle}
+        onClose={() => setOpened(false)}
+        title={messages.supportTitle}
         size="lg"
-        closeButtonProps={{ 'aria-label': words.close }}
+        closeButtonProps={{ 'aria-label': messages.close }}
       >
         <div className="stack">
-          <p>{words.supportLead}</p>
+          <p>{messages.supportLead}</p>
           <Checkbox
-            label={words.hideAddresses}
-            description={words.hideAddressesMeans}
+            label={messages.hideAddresses}
+            description={messages.hideAddressesMeans}
             checked={hideAddresses}
-            onChange={(event) => setHide(event.currentTarget.checked)}
+            onChange={(event) => setHideAddresses(event.currentTarget.checked)}
           />
-          <ProblemList problems={make.problems} />
-          {made !== undefined && <Saved path={made.path} />}
-          {made !== undefined && made.missing > 0 && <p className="quiet">{words.supportWithout(made.missing)}</p>}
+          <ProblemList problems={create.problems} />
+          {created !== undefined && <Saved path={created.path} />}
+          {created !== undefined && created.missing > 0 && <p className="quiet">{messages.supportWithout(created.missing)}</p>}
           <div className="dialog-actions">
-            <Button variant="default" onClick={() => open(false)}>
-              {words.close}
+            <Button variant="default" onClick={() => setOpened(false)}>
+              {messages.close}
             </Button>
-            <Button loading={make.busy} onClick={() => make.run()}>
-              {words.supportMake}
+            <Button loading={create.busy} onClick={() => create.run()}>
+              {messages.supportMake}
             </Button>
           </div>
         </div>

@@ -8,23 +8,23 @@ import { useClusterStore } from '../store/use-cluster.tsx';
 import { FormDialog } from './form-dialog.tsx';
 import type { SyncProps } from './remedy-contexts.ts';
 
-/** Brings a stale workspace up to date, and says what has changed. */
-export function SyncButton({ synced }: SyncProps) {
-  const words = useWords(recoveryWords).sync;
+/** A button and dialog that sync a stale workspace and list what changed. */
+export function SyncButton({ synced: onSynced }: SyncProps) {
+  const messages = useWords(recoveryWords).sync;
   const language = useLanguage();
   const store = useClusterStore();
-  const [opened, open] = useState(false);
+  const [opened, setOpened] = useState(false);
   const [result, setResult] = useState<Synced | undefined>(undefined);
   const close = () => {
-    open(false);
+    setOpened(false);
     setResult(undefined);
     if (result === undefined) return;
-    // only now: the screen behind may drop this button once it has caught up
+    // only on close: reloading may unmount this button
     void store
       .getState()
       .catchUp()
       .catch(() => undefined)
-      .then(synced);
+      .then(onSynced);
   };
   const sync = useAction(async (engine, signal) => {
     if (result !== undefined) {
@@ -38,11 +38,18 @@ export function SyncButton({ synced }: SyncProps) {
   });
   return (
     <>
-      <Button size="xs" onClick={() => open(true)}>
-        {words.open}
+      <Button size="xs" onClick={() => setOpened(true)}>
+        {messages.open}
       </Button>
       {opened && (
-        <FormDialog title={words.title} lead={words.lead} does={sync} word={result ? words.goOn : words.does} ready close={close}>
+        <FormDialog
+          title={messages.title}
+          lead={messages.lead}
+          does={sync}
+          word={result ? messages.continue : messages.submit}
+          ready
+          close={close}
+        >
           <div role="status">{result && syncedLines(result, language).map((line) => <p key={line}>{line}</p>)}</div>
         </FormDialog>
       )}

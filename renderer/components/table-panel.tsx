@@ -5,9 +5,9 @@ import { Panel } from './panel.tsx';
 /** A section with a table: its first rows, a button for the others, and a field to filter them if there are many. */
 export function TablePanel<Row>({
   title,
-  aside,
-  before,
-  heads,
+  aside: headerExtra,
+  before: intro,
+  heads: headers,
   rows,
   children,
   ...options
@@ -20,39 +20,39 @@ export function TablePanel<Row>({
   /** The column headings; those of numbers are right-aligned. */
   readonly heads: readonly (string | { readonly right: string })[];
   readonly rows: readonly Row[];
-  /** A row with its React key. */
+  /** Renders a row, which must have a React key. */
   readonly children: (row: Row, index: number) => ReactNode;
 }) {
-  const { shown, filter, more } = useLongList(rows, options);
+  const { shown: visibleRows, filter, more: showMore } = useLongList(rows, options);
   return (
     <Panel
       title={title}
       aside={
         <span className="buttons">
           {filter}
-          {aside ?? <span className="chip number">{rows.length}</span>}
+          {headerExtra ?? <span className="chip number">{rows.length}</span>}
         </span>
       }
       flush
     >
-      {before}
+      {intro}
       <table className="plain" aria-label={title}>
         <thead>
           <tr>
-            {heads.map((head, i) =>
-              typeof head === 'string' ? (
-                <th key={i}>{head}</th>
+            {headers.map((header, i) =>
+              typeof header === 'string' ? (
+                <th key={i}>{header}</th>
               ) : (
                 <th key={i} className="right">
-                  {head.right}
+                  {header.right}
                 </th>
               ),
             )}
           </tr>
         </thead>
-        <tbody>{shown.map(children)}</tbody>
+        <tbody>{visibleRows.map(children)}</tbody>
       </table>
-      {more}
+      {showMore}
     </Panel>
   );
 }

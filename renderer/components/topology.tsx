@@ -4,17 +4,17 @@ import { drawingOf } from '../../shared/reports/topology/drawing.ts';
 import type { Svg } from '../../shared/reports/topology/svg.ts';
 import { useLanguage } from '../locales/language.tsx';
 
-/** The drawing of a cluster with its state: the same that is in the report. */
+/** The cluster's topology diagram with node states; the same as in the report. */
 export const Topology = ({ cluster }: { readonly cluster: DrawnCluster }) => elementOf(drawingOf(cluster, useLanguage()));
 
-/** A drawing of the reports as elements of the page. */
+/** Converts a report's SVG tree to React elements. */
 export const elementOf = ({ tag, attributes, children }: Svg, key?: number): ReactNode =>
   createElement(
     tag,
-    { key, ...Object.fromEntries(Object.entries(attributes).map(([name, value]) => [propertyOf(name), value])) },
+    { key, ...Object.fromEntries(Object.entries(attributes).map(([name, value]) => [toPropName(name), value])) },
     ...children.map((child, index) => (typeof child === 'string' ? child : elementOf(child, index))),
   );
 
-/** React's name of an attribute. */
-const propertyOf = (name: string): string =>
+/** Converts an SVG attribute name to its React prop name. */
+const toPropName = (name: string): string =>
   name === 'class' ? 'className' : name.replace(/-(\w)/g, (_, letter: string) => letter.toUpperCase());

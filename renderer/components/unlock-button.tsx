@@ -4,24 +4,24 @@ import { useWords } from '../locales/language.tsx';
 import { shared } from '../locales/shared.ts';
 import type { UnlockProps } from './remedy-contexts.ts';
 
-const UnlockDialog = lazy(() => import('./unlock-dialog.tsx').then((part) => ({ default: part.UnlockDialog })));
+const UnlockDialog = lazy(() => import('./unlock-dialog.tsx').then((module) => ({ default: module.UnlockDialog })));
 
-/** Asks for the passphrase of a cluster's vault. */
-export function UnlockButton({ dir, unlocked, isNext = false }: UnlockProps) {
-  const words = useWords(shared);
-  const [opened, open] = useState(false);
+/** A button that prompts for the vault's passphrase. */
+export function UnlockButton({ dir, unlocked: onUnlocked, isNext: isPrimary = false }: UnlockProps) {
+  const messages = useWords(shared);
+  const [opened, setOpened] = useState(false);
   return (
     <>
-      <Button size="xs" variant={isNext ? 'filled' : 'default'} onClick={() => open(true)}>
-        {words.unlock}
+      <Button size="xs" variant={isPrimary ? 'filled' : 'default'} onClick={() => setOpened(true)}>
+        {messages.unlock}
       </Button>
       {opened && (
         <Suspense>
           <UnlockDialog
             dir={dir}
-            close={(isOpen) => {
-              open(false);
-              if (isOpen) unlocked();
+            close={(isUnlocked) => {
+              setOpened(false);
+              if (isUnlocked) onUnlocked();
             }}
           />
         </Suspense>

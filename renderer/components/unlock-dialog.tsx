@@ -14,21 +14,21 @@ export function UnlockDialog({
   /** @param unlocked whether it is open now */
   readonly close: (unlocked: boolean) => void;
 }) {
-  const words = useWords(clusterWords);
-  const [typed, setTyped] = useState('');
+  const messages = useWords(clusterWords);
+  const [passphrase, setPassphrase] = useState('');
   const unlock = useAction(async (engine, signal) => {
-    await engine['vault.unlock']({ dir, passphrase: typed }, signal);
+    await engine['vault.unlock']({ dir, passphrase }, signal);
     close(true);
   });
   return (
-    <FormDialog title={words.unlockTitle} does={unlock} ready={typed !== ''} close={() => close(false)}>
+    <FormDialog title={messages.unlockTitle} does={unlock} ready={passphrase !== ''} close={() => close(false)}>
       <PasswordInput
-        label={words.passphrase}
+        label={messages.passphrase}
         required
         data-autofocus
         autoComplete="current-password"
-        value={typed}
-        onChange={(event) => setTyped(event.currentTarget.value)}
+        value={passphrase}
+        onChange={(event) => setPassphrase(event.currentTarget.value)}
       />
     </FormDialog>
   );

@@ -6,41 +6,41 @@ import { same } from './same.ts';
 import { useWords } from '../locales/language.tsx';
 import { statusWords } from '../locales/status.ts';
 
-/** Why hosts were not reached and what to do, with one card for the same problem on several hosts. */
+/** Problem cards for unreachable hosts, with one card for the same problem on several hosts. */
 export function Unreached({
   problems,
-  again,
-  looking,
+  again: onRetry,
+  looking: isRetrying,
 }: {
   readonly problems: readonly Problem[];
-  /** Tries these hosts again; all where none are named. */
+  /** Retries the given hosts, or all of them if omitted. */
   readonly again: (hosts?: readonly string[]) => void;
   readonly looking: boolean;
 }) {
-  const words = useWords(statusWords);
+  const messages = useWords(statusWords);
   const cards = same(problems, ({ code, params, evidence }) => [code, params, evidence]);
-  const { shown, filter, more } = useLongList(cards);
+  const { shown: visibleRows, filter, more: showMore } = useLongList(cards);
   if (cards.length === 0) return null;
   return (
-    <section className="problems" aria-label={words.problems} role="alert">
+    <section className="problems" aria-label={messages.problems} role="alert">
       {filter}
-      {shown.map((card) => {
+      {visibleRows.map((card) => {
         const [problem] = card;
         const hosts = card.flatMap(({ host }) => host ?? []);
-        const retry = () => again(hosts.length === 0 ? undefined : hosts);
+        const retry = () => onRetry(hosts.length === 0 ? undefined : hosts);
         return (
           <ProblemCard
             key={`${problem.code} ${problem.host ?? ''}`}
             problem={problem}
             hosts={hosts}
             retry={retry}
-            retrying={looking}
+            retrying={isRetrying}
           >
             <HostRemedy problem={problem} mended={retry} />
           </ProblemCard>
         );
       })}
-      {more}
+      {showMore}
     </section>
   );
 }

@@ -3,18 +3,18 @@ import type { causesOf } from '../../shared/problems/cause-of.ts';
 import type { Recognised } from '../../shared/causes/recognise.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 
-let loaded: { readonly causesOf: typeof causesOf } | undefined;
+let cachedModule: { readonly causesOf: typeof causesOf } | undefined;
 
-/** The known causes of a problem. Their texts are large, so they are loaded with the first problem that is shown, not with the first page. */
+/** Returns the known causes of a problem. Their texts are large, so they are lazy-loaded when the first problem is shown. */
 export function useCauses(problem: Problem): readonly Recognised[] {
-  const [explain, setExplain] = useState(loaded);
+  const [causeModule, setCauseModule] = useState(cachedModule);
   useEffect(() => {
-    if (explain !== undefined) return;
+    if (causeModule !== undefined) return;
     import('../../shared/problems/cause-of.ts').then(
-      (module) => setExplain((loaded = module)),
+      (module) => setCauseModule((cachedModule = module)),
       // the server is gone, which has a notice of its own; the problem is shown without a cause
       () => undefined,
     );
-  }, [explain]);
-  return explain?.causesOf(problem) ?? [];
+  }, [causeModule]);
+  return causeModule?.causesOf(problem) ?? [];
 }

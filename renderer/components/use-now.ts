@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 
-/** The present time, updated once a second while `running` is true. */
+/** The current time, updated once a second while `running` is true. */
 export function useNow(running: boolean): number {
   const [now, setNow] = useState(() => Date.now());
   useEffect(() => {

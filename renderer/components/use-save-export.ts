@@ -5,12 +5,12 @@ import type { Engine } from '../api/engine.tsx';
 
 /** Saves a file from the workspace's `exports` through the browser, which may run on another computer than the workspace. */
 async function saveExport(engine: Engine, dir: string, file: string, signal: AbortSignal): Promise<void> {
-  const pieces: string[] = [];
-  for await (const { content } of engine['handOver.read']({ dir, file }, signal)) pieces.push(content);
-  saveBytes(file.split('/').at(-1) ?? file, pieces);
+  const chunks: string[] = [];
+  for await (const { content } of engine['handOver.read']({ dir, file }, signal)) chunks.push(content);
+  saveBytes(file.split('/').at(-1) ?? file, chunks);
 }
 
-/** The same for one that was just written there, by its whole path. */
+/** Like `saveExport`, for a file given by its full path. */
 export const saveMade = (engine: Engine, dir: string, path: string, signal: AbortSignal): Promise<void> =>
   saveExport(engine, dir, path.split(/[/\\]/).at(-1) ?? '', signal);
 

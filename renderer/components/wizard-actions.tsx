@@ -5,14 +5,14 @@ import { useWords } from '../locales/language.tsx';
 import { hashOf } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
 
-/** The way to the wizard's next step; of a deployed cluster, whose settings have no order, the way to the review. */
+/** The wizard's navigation buttons. A deployed cluster's settings have no order, so it gets a link to the review instead. */
 export function WizardActions({ children }: { readonly children: ReactNode }) {
-  const words = useWords(consoleWords);
-  const { dir, stands } = useCluster(({ summary }) => summary);
-  if (!stands) return children;
+  const messages = useWords(consoleWords);
+  const { dir, stands: isDeployed } = useCluster(({ summary }) => summary);
+  if (!isDeployed) return children;
   return (
     <Button component="a" href={hashOf({ page: 'cluster', dir, step: 'confirm' })}>
-      {words.settingsPages.confirm}
+      {messages.settingsPages.confirm}
     </Button>
   );
 }

@@ -20,12 +20,12 @@ const en = {
   exportLead:
     'One zip file with the report, certificates, configuration files and journals. The kubeconfig is included only together with the private keys.',
   keys: 'With private keys',
-  keysMeans:
+  keysHint:
     'Whoever has the private keys can create administrator certificates for this cluster. Include them only if you keep the file in a safe place.',
   passphrase: 'Passphrase',
   passphraseLead: 'Encrypts the file. It is not stored anywhere: without it nobody can open the file.',
   repeat: 'Repeat the passphrase',
-  notSame: 'The passphrases differ',
+  passphrasesDiffer: 'The passphrases differ',
   needsPassphrase: 'Private keys need a passphrase',
   doExport: 'Export',
   document: 'Delivery document',
@@ -59,7 +59,7 @@ const en = {
   someRun: 'Run',
   runs: 'Runs',
   started: 'Started',
-  took: 'Duration',
+  duration: 'Duration',
   outcome: 'Result',
   outcomes: {
     success: 'success',
@@ -70,12 +70,12 @@ const en = {
     interrupted: 'interrupted',
   },
   noRuns: 'Nothing has been deployed yet',
-  goOn: 'Resume',
+  resume: 'Resume',
   workspace: 'Workspace',
   stage: 'State',
 };
 
-/** The hand-over screen and the history. */
+/** Messages of the handover and history pages. */
 export const after = dictionary({
   en,
   zh: {
@@ -97,11 +97,11 @@ export const after = dictionary({
     exportTitle: '导出',
     exportLead: '一个 zip 文件，包含报告、证书、全部配置文件和运行日志；kubeconfig 仅在带私钥时包含。',
     keys: '包含私钥',
-    keysMeans: '持有私钥的人可以签发本集群的证书，从而完全控制集群。除非您会严格保管该文件，否则不要包含。',
+    keysHint: '持有私钥的人可以签发本集群的证书，从而完全控制集群。除非您会严格保管该文件，否则不要包含。',
     passphrase: '口令',
     passphraseLead: '用于加密文件。口令不会保存在任何地方，遗失则文件无法打开。',
     repeat: '再次输入口令',
-    notSame: '两次输入不一致',
+    passphrasesDiffer: '两次输入不一致',
     needsPassphrase: '包含私钥时必须设置口令',
     doExport: '导出',
     document: '交付文档',
@@ -133,11 +133,11 @@ export const after = dictionary({
     someRun: '运行',
     runs: '运行记录',
     started: '开始时间',
-    took: '用时',
+    duration: '用时',
     outcome: '结果',
     outcomes: { success: '成功', failed: '失败', cancelled: '已取消', live: '进行中', paused: '已暂停', interrupted: '已中断' },
     noRuns: '尚未部署',
-    goOn: '继续',
+    resume: '继续',
     workspace: '工作区',
     stage: '状态',
   },

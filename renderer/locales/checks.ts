@@ -4,7 +4,7 @@ import { dictionary } from './dictionary.ts';
 const en = {
   groups: { blocker: 'Blockers', warning: 'Warnings', accepted: 'Accepted' },
   checked: 'What was checked',
-  checkedSum: (checks: number, hosts: number) => `${checks} checks on ${hosts} ${hosts === 1 ? 'host' : 'hosts'}`,
+  checkedSummary: (checks: number, hosts: number) => `${checks} checks on ${hosts} ${hosts === 1 ? 'host' : 'hosts'}`,
   check: 'Check',
   host: 'Host',
   result: 'Result',
@@ -28,19 +28,19 @@ const en = {
   firewall: { manage: 'opened for the cluster', leave: 'left as they are' },
   cgroupV1: { refused: 'refused', allowed: 'allowed (failCgroupV1: false)' },
   none: 'none',
-  fixDo: (n: number) => (n === 1 ? 'Change 1 setting' : `Change ${n} settings`),
-  byItself: 'Corrected automatically by the deployment',
-  byItselfLead:
+  applyFixes: (n: number) => (n === 1 ? 'Change 1 setting' : `Change ${n} settings`),
+  autoFixTitle: 'Corrected automatically by the deployment',
+  autoFixLead:
     'These are no findings. The deployment also sets kernel modules, kernel settings and /etc/hosts on every node. You see all changes before you confirm.',
-  rights: {
+  autoFixes: {
     swap: 'Swap is turned off',
     hostname: 'The host name is set',
     time: 'The clock is set',
     firewall: 'The firewall is opened',
     resolver: 'Pods get a DNS configuration of their own: that of the host does not suit them',
   } satisfies Record<AutoFix['what'], string>,
-  byHand: 'To do on the hosts, as root',
-  byHandLead: 'Barque does not run these commands. Review them, run them as root, then check again.',
+  manualTitle: 'To do on the hosts, as root',
+  manualLead: 'Barque does not run these commands. Review them, run them as root, then check again.',
 };
 
 /** The checks screen: findings and their solutions. */
@@ -49,7 +49,7 @@ export const checksWords = dictionary({
   zh: {
     groups: { blocker: '阻断', warning: '警告', accepted: '已接受' },
     checked: '检查项目',
-    checkedSum: (checks, hosts) => `${hosts} 台主机，${checks} 项检查`,
+    checkedSummary: (checks, hosts) => `${hosts} 台主机，${checks} 项检查`,
     check: '检查',
     host: '主机',
     result: '结果',
@@ -73,17 +73,17 @@ export const checksWords = dictionary({
     firewall: { manage: '放行集群所需的连接', leave: '保持不变' },
     cgroupV1: { refused: '拒绝', allowed: '允许（failCgroupV1: false）' },
     none: '无',
-    fixDo: (n) => `更改 ${n} 项设置`,
-    byItself: '部署时自动修正',
-    byItselfLead: '因此不作为检查结果列出。每个节点都会设置内核模块、内核参数和 /etc/hosts；确认之前会显示所有更改。',
-    rights: {
+    applyFixes: (n) => `更改 ${n} 项设置`,
+    autoFixTitle: '部署时自动修正',
+    autoFixLead: '因此不作为检查结果列出。每个节点都会设置内核模块、内核参数和 /etc/hosts；确认之前会显示所有更改。',
+    autoFixes: {
       swap: '关闭 swap',
       hostname: '设置主机名',
       time: '校正时钟',
       firewall: '放行防火墙',
       resolver: '为 Pod 单独提供 DNS 配置：主机的配置不适用于 Pod',
     },
-    byHand: '需要有权限的人员在主机上处理',
-    byHandLead: 'Barque 不会代为执行。请核对命令，以 root 身份执行，然后重新检查。',
+    manualTitle: '需要有权限的人员在主机上处理',
+    manualLead: 'Barque 不会代为执行。请核对命令，以 root 身份执行，然后重新检查。',
   },
 });

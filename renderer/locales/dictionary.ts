@@ -1,6 +1,6 @@
 import type { Language } from '../../shared/model/language.ts';
 
-/** The texts of one part of the interface. Both languages must have the same keys, which the compiler checks. */
+/** The texts of one part of the UI. Both languages must have the same keys, which the compiler checks. */
 export type Dictionary<T> = Readonly<Record<Language, T>>;
 
 /** Declares the texts of a part: strings, or functions that return strings. The English texts define the keys. */

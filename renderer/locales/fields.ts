@@ -2,9 +2,9 @@ import { dictionary } from './dictionary.ts';
 
 const en = {
   missing: 'Required',
-  fixed: 'Cannot be changed after the deployment',
-  entry: (typed: string, why: string) => `“${typed}”: ${why}`,
-  tooMuch: (part: string) => `Leave out “${part}”`,
+  immutable: 'Cannot be changed after the deployment',
+  entry: (text: string, why: string) => `“${text}”: ${why}`,
+  leaveOut: (part: string) => `Leave out “${part}”`,
   ipv6: 'IPv6 is not supported, only IPv4',
   noPrefix: 'The length of its prefix is missing, such as /16',
   hostBits: (meant: string) => `The network of this address is ${meant}`,
@@ -18,8 +18,8 @@ const en = {
   reversed: (meant: string) => `The smaller number comes first: ${meant}`,
   isNode: 'A node has this address. The endpoint needs an unused one',
   overlap: (pods: string, services: string) => `The networks of pods, ${pods}, and services, ${services}, overlap`,
-  liesInside: (address: string) => `${address} is in this network, but the endpoint and the nodes must be outside of it`,
-  liesIn: (cidr: string) => `It is in ${cidr}, which the cluster uses for pods or services`,
+  containsAddress: (address: string) => `${address} is in this network, but the endpoint and the nodes must be outside of it`,
+  insideCidr: (cidr: string) => `It is in ${cidr}, which the cluster uses for pods or services`,
   amongNodePorts: (port: number, range: string) => `Port ${port} of the API is in the range of NodePorts, ${range}`,
   portTaken: (port: number, component: string) => `Port ${port} is needed by ${component}`,
   covers: (port: number, component: string) => `The range includes port ${port}, which ${component} uses`,
@@ -32,14 +32,14 @@ const en = {
   since: (version: string) => `Needs Kubernetes ${version} or later`,
 };
 
-/** The short messages beside an invalid field, in the words of the interface instead of the spec's. */
+/** Short validation messages for form fields, in the UI's terms instead of the spec's. */
 export const fieldWords = dictionary({
   en,
   zh: {
     missing: '尚未填写',
-    fixed: '集群部署后不能更改',
-    entry: (typed, why) => `“${typed}”：${why}`,
-    tooMuch: (part) => `请去掉“${part}”`,
+    immutable: '集群部署后不能更改',
+    entry: (text, why) => `“${text}”：${why}`,
+    leaveOut: (part) => `请去掉“${part}”`,
     ipv6: '不支持 IPv6，请使用 IPv4',
     noPrefix: '缺少前缀长度，例如 /16',
     hostBits: (meant) => `该地址所在的网段是 ${meant}`,
@@ -53,8 +53,8 @@ export const fieldWords = dictionary({
     reversed: (meant) => `从小到大：${meant}`,
     isNode: '该地址属于某个节点；API 地址需要未被任何主机使用的地址',
     overlap: (pods, services) => `Pod 网段 ${pods} 与 Service 网段 ${services} 重叠`,
-    liesInside: (address) => `${address} 位于该网段内；API 地址和节点的地址必须在网段之外`,
-    liesIn: (cidr) => `位于 ${cidr} 内，该网段由集群用于 Pod 或 Service`,
+    containsAddress: (address) => `${address} 位于该网段内；API 地址和节点的地址必须在网段之外`,
+    insideCidr: (cidr) => `位于 ${cidr} 内，该网段由集群用于 Pod 或 Service`,
     amongNodePorts: (port, range) => `API 端口 ${port} 位于 NodePort 范围 ${range} 内`,
     portTaken: (port, component) => `端口 ${port} 由 ${component} 使用`,
     covers: (port, component) => `范围内的端口 ${port} 由 ${component} 使用`,

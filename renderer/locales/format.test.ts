@@ -7,8 +7,8 @@ test.each([
   [93, '93 bytes', '93 字节'],
   [9_300, '9 kB', '9 kB'],
   [1_230_000_000, '1.2 GB', '1.2 GB'],
-])('%d bytes are formatted for both languages', (of, english, chinese) => {
-  expect([bytes(of, 'en'), bytes(of, 'zh')]).toEqual([english, chinese]);
+])('%d bytes are formatted for both languages', (size, english, chinese) => {
+  expect([bytes(size, 'en'), bytes(size, 'zh')]).toEqual([english, chinese]);
 });
 
 test.each([

@@ -7,5 +7,5 @@ export const LanguageContext = createContext<Language>('en');
 
 export const useLanguage = (): Language => useContext(LanguageContext);
 
-/** The texts of a dictionary in the present language. */
+/** The texts of a dictionary in the current language. */
 export const useWords = <T,>(texts: Dictionary<T>): T => texts[useLanguage()];

@@ -17,8 +17,8 @@ export const networkWords = dictionary({
     directory: 'Directory',
     used: 'Used',
     freeSpace: 'Free',
-    spaceLater: 'The free space is shown when the nodes are connected.',
-    clocksLater: 'The clocks are compared when the nodes are connected.',
+    freeSpacePending: 'The free space is shown when the nodes are connected.',
+    clocksPending: 'The clocks are compared when the nodes are connected.',
     time: 'Time',
     source: 'Time source',
     sources: {
@@ -31,7 +31,7 @@ export const networkWords = dictionary({
     validity: 'Validity of the certificates',
     terms: { 'year-1': '1 year', 'years-10': '10 years', 'years-100': '100 years' },
     otherTerm: 'other',
-    termMeans: {
+    termHints: {
       'year-1':
         'Somebody has to renew the certificates every year, on the page “Certificates”. The cluster stays available. A stolen certificate is useless after a year at most. The CAs are valid for 10 years.',
       'years-10':
@@ -46,10 +46,10 @@ export const networkWords = dictionary({
     never: 'never',
     everyHours: (n: number) => (n === 1 ? 'every hour' : `every ${n} hours`),
     retention: 'Backups that each master keeps',
-    backupMeans:
+    backupHint:
       'They contain every Secret of the cluster, and stay on the masters in /var/lib/barque/backups, readable by root only. None is made when the disk is nearly full. On the page “Backups” the newest can be saved on this machine, encrypted.',
     applications: 'Applications from the bundle',
-    applicationsMean:
+    applicationsHint:
       'Deployed in this order once the cluster is running. A chart that needs values belongs under “Further settings”.',
     advanced: 'Advanced: certificates, ports, paths',
     parent: 'The company’s CA signs the CAs of the cluster',
@@ -69,7 +69,7 @@ export const networkWords = dictionary({
     hardening: 'Hardening',
     podNetwork: 'CNI plugin',
     more: 'Further settings (YAML, merged last)',
-    wrong: (n: number) => (n === 1 ? '1 field needs attention' : `${n} fields need attention`),
+    errorCount: (n: number) => (n === 1 ? '1 field needs attention' : `${n} fields need attention`),
   },
   zh: {
     lead: '集群的访问地址、集群使用的网段以及数据存放位置。留空即使用所示默认值。',
@@ -86,8 +86,8 @@ export const networkWords = dictionary({
     directory: '目录',
     used: '已用',
     freeSpace: '可用',
-    spaceLater: '连接节点后，这里显示各节点的可用空间。',
-    clocksLater: '连接节点后，这里显示各节点的时钟偏差。',
+    freeSpacePending: '连接节点后，这里显示各节点的可用空间。',
+    clocksPending: '连接节点后，这里显示各节点的时钟偏差。',
     time: '时间同步',
     source: '时间源',
     sources: { host: '沿用主机现有设置（不改动）', servers: 'NTP 服务器', 'first-master': '以第一台 master 为准' },
@@ -96,7 +96,7 @@ export const networkWords = dictionary({
     validity: '证书有效期',
     terms: { 'year-1': '1 年', 'years-10': '10 年', 'years-100': '100 年' },
     otherTerm: '其他',
-    termMeans: {
+    termHints: {
       'year-1': '每年需要有人续期一次，可在“证书”页面完成，期间集群持续可用。私钥一旦泄露，最多一年后失效。CA 有效期为 10 年。',
       'years-10':
         '10 年内无需续期。10 年后所有证书在同一天到期，集群随之不可用。私钥一旦泄露，在此之前一直有效：Kubernetes 不能吊销证书。',
@@ -109,10 +109,10 @@ export const networkWords = dictionary({
     never: '不备份',
     everyHours: (n) => (n === 1 ? '每小时' : `每 ${n} 小时`),
     retention: '每台 master 保留的备份数',
-    backupMeans:
+    backupHint:
       '备份包含集群的全部 Secret，保存在 master 的 /var/lib/barque/backups 中，仅 root 可读。磁盘空间不足时不备份。可在“备份”页面将最新的备份加密保存到本机。',
     applications: '离线包中的应用',
-    applicationsMean: '集群就绪后按此顺序部署。需要 values 的 Chart 请写在“其他设置”中。',
+    applicationsHint: '集群就绪后按此顺序部署。需要 values 的 Chart 请写在“其他设置”中。',
     advanced: '高级：证书、端口、路径',
     parent: '由企业 CA 签发集群的 CA',
     parentHint: '企业 CA 的私钥只在生成集群 CA 时使用一次。集群只信任自己的 CA，不信任企业 CA 签发的其他证书。',
@@ -130,6 +130,6 @@ export const networkWords = dictionary({
     hardening: '安全加固',
     podNetwork: '网络插件（CNI）',
     more: '其他设置（YAML，最后合并到配置）',
-    wrong: (n: number) => `${n} 个字段需要处理`,
+    errorCount: (n: number) => `${n} 个字段需要处理`,
   },
 });

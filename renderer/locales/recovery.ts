@@ -16,8 +16,8 @@ const en = {
     open: 'Sync the workspace…',
     title: 'Sync the workspace',
     lead: 'Reads the nodes, settings and certificates of the cluster from its masters. What you have typed and not applied stays, unless the other copy changed the same setting. The hosts are not changed.',
-    does: 'Sync',
-    goOn: 'Continue',
+    submit: 'Sync',
+    continue: 'Continue',
   },
 };
 
@@ -40,8 +40,8 @@ export const recoveryWords = dictionary({
       open: '同步工作区…',
       title: '同步工作区',
       lead: '从 master 读取集群的节点、设置和证书。已填写但尚未应用的内容会保留，除非另一份副本更改了同一设置。不会更改主机。',
-      does: '同步',
-      goOn: '继续',
+      submit: '同步',
+      continue: '继续',
     },
   },
 });

@@ -10,15 +10,15 @@ export const scanWords = dictionary({
     practice: 'Practice nodes have only a few of these settings and no TLS listeners, so more differs than in a real cluster.',
     counts: (recommended: number, all: number) => `${recommended} of ${all} settings, counted on each node, are as recommended.`,
     differing: 'Settings that differ from the benchmark',
-    heads: ['Item', 'Setting', 'Found', 'Recommended', 'Nodes'],
-    sound: (reached: number, all: number, old: number) =>
+    headers: ['Item', 'Setting', 'Found', 'Recommended', 'Nodes'],
+    listenerSummary: (reached: number, all: number, outdated: number) =>
       reached === 0
         ? 'No TLS listener was reached, so none was tested.'
-        : `${reached} of ${all} TLS listeners were reached; ${old} of them accept something old.`,
+        : `${reached} of ${all} TLS listeners were reached; ${outdated} of them accept something old.`,
     listeners: 'TLS listeners to look at',
-    listenerHeads: ['Host', 'Listener', 'Found'],
+    listenerHeaders: ['Host', 'Listener', 'Found'],
     notReached: 'unreachable',
-    accepts: (old: string) => `also accepts ${old}`,
+    accepts: (outdated: string) => `also accepts ${outdated}`,
   },
   zh: {
     title: '安全扫描',
@@ -28,14 +28,14 @@ export const scanWords = dictionary({
     practice: '演练节点只模拟了其中少数设置，也没有 TLS 监听端口，因此不同项会比真实集群多。',
     counts: (recommended, all) => `各节点共 ${all} 项设置，其中 ${recommended} 项符合建议。`,
     differing: '与基准不同的设置',
-    heads: ['编号', '设置', '实际值', '建议值', '节点'],
-    sound: (reached, all, old) =>
+    headers: ['编号', '设置', '实际值', '建议值', '节点'],
+    listenerSummary: (reached, all, outdated) =>
       reached === 0
         ? '未能连接任何 TLS 监听端口，因此没有测试。'
-        : `${all} 个 TLS 监听端口中有 ${reached} 个可以连接，其中 ${old} 个接受过时的协议或套件。`,
+        : `${all} 个 TLS 监听端口中有 ${reached} 个可以连接，其中 ${outdated} 个接受过时的协议或套件。`,
     listeners: '需要关注的 TLS 监听端口',
-    listenerHeads: ['主机', '监听端口', '结果'],
+    listenerHeaders: ['主机', '监听端口', '结果'],
     notReached: '未能连接',
-    accepts: (old) => `还接受 ${old}`,
+    accepts: (outdated) => `还接受 ${outdated}`,
   },
 });

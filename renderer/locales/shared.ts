@@ -1,6 +1,6 @@
 import { dictionary } from './dictionary.ts';
 
-/** Texts that several parts of the interface use. */
+/** Texts that several parts of the UI use. */
 export const shared = dictionary({
   en: {
     hosts: (n: number) => `${n} hosts`,

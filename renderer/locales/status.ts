@@ -3,9 +3,9 @@ import type { ApiStatus, HostStatus, Meaning, MemberStatus } from '../../shared/
 import { dictionary } from './dictionary.ts';
 
 /** The meaning of each state, and what can be done next. */
-type Says = readonly [means: string, next: string];
+type StateExplanation = readonly [means: string, next: string];
 
-const says: Readonly<Record<Meaning, Says>> = {
+const says: Readonly<Record<Meaning, StateExplanation>> = {
   absent: [
     'Every host answered, and none has any part of this cluster.',
     'Deploy the cluster. If it was deployed before, its hosts have been reset or reinstalled since.',
@@ -46,11 +46,11 @@ const says: Readonly<Record<Meaning, Says>> = {
   foreign: ['Some hosts belong to another cluster.', 'Open the workspace of that cluster, or use other hosts.'],
 };
 
-/** What follows a master's name: the cluster without it. */
-const without: Readonly<Record<Answer, (lacks: string) => string>> = {
+/** The text after a master's name: what the cluster would lose without that master. */
+const without: Readonly<Record<Answer, (missing: string) => string>> = {
   yes: () => 'can be lost',
-  no: (lacks) => `is needed: without it no ${lacks}`,
-  unknown: (lacks) => (lacks === '' ? 'unknown' : `unknown: without it possibly no ${lacks}`),
+  no: (missing) => `is needed: without it no ${missing}`,
+  unknown: (missing) => (missing === '' ? 'unknown' : `unknown: without it possibly no ${missing}`),
 };
 
 const en = {
@@ -59,19 +59,19 @@ const en = {
   notYetLead: 'The status appears here after a deployment was started.',
   toDeploy: 'To the deployment',
   toRun: 'Open the run',
-  runGoesOn: 'A run of this cluster is in progress, so its status is changing.',
+  runInProgress: 'A run of this cluster is in progress, so its status is changing.',
   state: 'State',
-  look: 'Check again',
+  refresh: 'Check again',
   cancel: 'Cancel',
-  looking: 'Asking the hosts…',
-  notLooked: 'The hosts were not checked',
-  notLookedLead: 'The check was cancelled. Check again to see their answers.',
+  loading: 'Asking the hosts…',
+  notChecked: 'The hosts were not checked',
+  notCheckedLead: 'The check was cancelled. Check again to see their answers.',
   lastSeen: 'The hosts could not be checked again. This is the earlier result.',
   stale: 'This is old. Check again to see how the cluster is now.',
   awaitRun: 'Bring the run to its end first.',
-  firstMend: 'Correct the problem above, then check again.',
-  seen: (at: string, ago: string) => `Checked ${at} (${ago})`,
-  means: 'Meaning',
+  fixFirst: 'Correct the problem above, then check again.',
+  checkedAt: (at: string, ago: string) => `Checked ${at} (${ago})`,
+  meaning: 'Meaning',
   next: 'What to do',
   details: 'Reason',
   says,
@@ -167,19 +167,19 @@ export const statusWords = dictionary({
     notYetLead: '开始部署后，这里显示集群状态。',
     toDeploy: '前往部署',
     toRun: '前往查看',
-    runGoesOn: '该集群上有操作正在进行，状态会随之变化。',
+    runInProgress: '该集群上有操作正在进行，状态会随之变化。',
     state: '状态',
-    look: '重新检查',
+    refresh: '重新检查',
     cancel: '取消',
-    looking: '正在查询主机…',
-    notLooked: '尚未查询主机',
-    notLookedLead: '查询已取消。点击“重新检查”以查询各主机。',
+    loading: '正在查询主机…',
+    notChecked: '尚未查询主机',
+    notCheckedLead: '查询已取消。点击“重新检查”以查询各主机。',
     lastSeen: '未能再次查询主机：以下是之前看到的状态。',
     stale: '此结果已过时，请重新检查。',
     awaitRun: '请先完成本次运行。',
-    firstMend: '先处理上面的问题，然后重新检查。',
-    seen: (at, ago) => `检查于 ${at}（${ago}）`,
-    means: '含义',
+    fixFirst: '先处理上面的问题，然后重新检查。',
+    checkedAt: (at, ago) => `检查于 ${at}（${ago}）`,
+    meaning: '含义',
     next: '处理方法',
     details: '原因',
     says: {
@@ -268,8 +268,8 @@ export const statusWords = dictionary({
     resolve: '请处理下方列出的问题。',
     without: {
       yes: () => '故障时可以承受',
-      no: (lacks) => `故障时将失去：${lacks}`,
-      unknown: (lacks) => (lacks === '' ? '未知' : `未知，故障时可能失去：${lacks}`),
+      no: (missing) => `故障时将失去：${missing}`,
+      unknown: (missing) => (missing === '' ? '未知' : `未知，故障时可能失去：${missing}`),
     },
     reboots: { no: (hosts) => `无法恢复：${hosts}。`, unknown: (hosts) => `未能检查：${hosts}。` },
     etcdDisk: 'etcd 所在磁盘',

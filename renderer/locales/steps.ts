@@ -1,7 +1,7 @@
 import type { Followed } from '../../shared/contract/runs.ts';
 import { dictionary } from './dictionary.ts';
 
-type Doing = Extract<Followed, { type: 'doing' }>['what'];
+type Activity = Extract<Followed, { type: 'doing' }>['what'];
 
 const en = {
   doing: {
@@ -12,20 +12,20 @@ const en = {
     plan: 'Planning',
     compare: 'Comparing the plan with the hosts',
     'verify-bundle': 'Verifying the bundle',
-  } satisfies Record<Doing, string>,
+  } satisfies Record<Activity, string>,
   missing: 'missing',
-  draftWrong: (n: number) => (n === 1 ? 'One setting is missing or wrong' : `${n} settings are missing or wrong`),
+  draftErrors: (n: number) => (n === 1 ? 'One setting is missing or wrong' : `${n} settings are missing or wrong`),
 
-  packageLead:
+  bundleLead:
     'The bundle determines the Kubernetes version and the pod network, so it comes first. It is verified while you continue.',
-  packageField: 'Bundle: a .barque file, its first part, or a folder',
-  packageBrowse: 'Choose a bundle',
-  packageNone: 'No bundle chosen yet',
-  packageNoneLead:
+  bundleField: 'Bundle: a .barque file, its first part, or a folder',
+  bundleBrowse: 'Choose a bundle',
+  bundleNone: 'No bundle chosen yet',
+  bundleNoneLead:
     'The bundle was made on a computer with internet. It is a .barque file, the first of its parts (.001), or a folder.',
-  packageOpening: 'Reading the bundle…',
-  packageUse: 'Use',
-  packageBrings: 'Content',
+  bundleOpening: 'Reading the bundle…',
+  bundleUse: 'Use',
+  bundleContents: 'Content',
   kubernetes: 'Kubernetes',
   podNetwork: 'CNI plugins',
   architectures: 'Architectures',
@@ -68,39 +68,39 @@ const en = {
   deadline: 'Deadline',
   accept: 'Accept',
   acceptedBy: (by: string, reason: string) => `Accepted by ${by}: ${reason}`,
-  takeBack: 'Revoke',
+  revoke: 'Revoke',
   notAcceptable: 'cannot be accepted',
   blocked: 'Resolve or accept the blockers first',
-  packageFirst: 'Choose a bundle first: the checks need to know its content',
+  bundleFirst: 'Choose a bundle first: the checks need to know its content',
 
   confirmLead: 'What will be done on each host. Nothing has been changed yet.',
   confirmLeadAgain: 'What remains to be done on each host. Comparing changes nothing.',
-  runGoesOn: 'A run of this cluster is in progress',
-  runGoesOnLead: 'You can follow, pause and cancel it on its own screen. The hosts are compared again when it has ended.',
-  again: 'Compare again',
+  runInProgress: 'A run of this cluster is in progress',
+  runInProgressLead: 'You can follow, pause and cancel it on its own screen. The hosts are compared again when it has ended.',
+  compareAgain: 'Compare again',
   savePlan: 'Save the plan',
   saveMarkdown: 'Save as Markdown',
   saveShell: 'Save as shell script',
   saveChangeSheet: 'Save as change request (.docx)',
   start: 'Deploy',
-  hostSum: (changes: number, commands: number) =>
+  changeSummary: (changes: number, commands: number) =>
     [
       ...(changes > 0 || commands === 0 ? [`${changes} ${changes === 1 ? 'change' : 'changes'}`] : []),
       ...(commands > 0 ? [`${commands} ${commands === 1 ? 'command' : 'commands'}`] : []),
     ].join(', '),
-  asItShould: 'up to date',
+  satisfied: 'up to date',
   upToDate: (steps: number) => `${steps} ${steps === 1 ? 'step is' : 'steps are'} up to date`,
   shownHost: 'Host whose steps are shown',
-  nodeSum: (masters: number, workers: number) =>
+  nodeSummary: (masters: number, workers: number) =>
     [
       `${masters} ${masters === 1 ? 'master' : 'masters'}`,
       ...(workers === 0 ? [] : [`${workers} ${workers === 1 ? 'worker' : 'workers'}`]),
     ].join(' + '),
   changes: 'Changes',
-  takes: 'Takes about',
+  estimatedTime: 'Takes about',
   minutes: (n: number) => (n === 1 ? '1 minute' : `${n} minutes`),
   nothingToDo: 'Everything is up to date; only the tests will run',
-  sure: (name: string) => `Some changes cannot be undone. Type the cluster's name, ${name}, to start.`,
+  confirmByName: (name: string) => `Some changes cannot be undone. Type the cluster's name, ${name}, to start.`,
   typeName: "Cluster's name",
 };
 
@@ -118,16 +118,16 @@ export const steps = dictionary({
       'verify-bundle': '正在校验离线包',
     },
     missing: '尚未填写',
-    draftWrong: (n) => `还有 ${n} 处需要修正`,
+    draftErrors: (n) => `还有 ${n} 处需要修正`,
 
-    packageLead: '离线包决定 Kubernetes 的版本和 Pod 网络，因此最先选择。校验在后台进行，不影响后续操作。',
-    packageField: '离线包：.barque 文件、其第一个分卷或文件夹',
-    packageBrowse: '选择离线包',
-    packageNone: '尚未选择离线包',
-    packageNoneLead: '离线包在联网的计算机上制作，是一个 .barque 文件、其第一个分卷（.001）或文件夹。',
-    packageOpening: '正在读取离线包…',
-    packageUse: '使用',
-    packageBrings: '离线包内容',
+    bundleLead: '离线包决定 Kubernetes 的版本和 Pod 网络，因此最先选择。校验在后台进行，不影响后续操作。',
+    bundleField: '离线包：.barque 文件、其第一个分卷或文件夹',
+    bundleBrowse: '选择离线包',
+    bundleNone: '尚未选择离线包',
+    bundleNoneLead: '离线包在联网的计算机上制作，是一个 .barque 文件、其第一个分卷（.001）或文件夹。',
+    bundleOpening: '正在读取离线包…',
+    bundleUse: '使用',
+    bundleContents: '离线包内容',
     kubernetes: 'Kubernetes',
     podNetwork: '网络插件（CNI）',
     architectures: '架构',
@@ -168,34 +168,34 @@ export const steps = dictionary({
     deadline: '整改期限',
     accept: '接受',
     acceptedBy: (by, reason) => `已由 ${by} 接受：${reason}`,
-    takeBack: '撤回',
+    revoke: '撤回',
     notAcceptable: '必须处理，不能忽略',
     blocked: '请先处理或接受阻断项',
-    packageFirst: '请先选择离线包：检查需要知道其中包含什么',
+    bundleFirst: '请先选择离线包：检查需要知道其中包含什么',
 
     confirmLead: '以下是将在每台主机上进行的操作。尚未做任何更改。',
     confirmLeadAgain: '以下是每台主机上还需进行的操作，以及已经符合要求的部分。比对不做任何更改。',
-    runGoesOn: '该集群有一次运行正在进行',
-    runGoesOnLead: '可在部署页面查看、暂停或取消。运行结束后，这里会重新比对还需进行的操作。',
-    again: '重新比对',
+    runInProgress: '该集群有一次运行正在进行',
+    runInProgressLead: '可在部署页面查看、暂停或取消。运行结束后，这里会重新比对还需进行的操作。',
+    compareAgain: '重新比对',
     savePlan: '导出计划',
     saveMarkdown: '保存为 Markdown',
     saveShell: '保存为 Shell 脚本',
     saveChangeSheet: '保存为变更单（.docx）',
     start: '部署',
-    hostSum: (changes, commands) =>
+    changeSummary: (changes, commands) =>
       [...(changes > 0 || commands === 0 ? [`${changes} 处更改`] : []), ...(commands > 0 ? [`${commands} 条命令`] : [])].join(
         '，',
       ),
-    asItShould: '无需更改',
+    satisfied: '无需更改',
     upToDate: (steps) => `${steps} 个步骤无需更改`,
     shownHost: '显示哪台主机的步骤',
-    nodeSum: (masters, workers) => [`${masters} 台 master`, ...(workers === 0 ? [] : [`${workers} 台 worker`])].join(' + '),
+    nodeSummary: (masters, workers) => [`${masters} 台 master`, ...(workers === 0 ? [] : [`${workers} 台 worker`])].join(' + '),
     changes: '更改',
-    takes: '预计用时',
+    estimatedTime: '预计用时',
     minutes: (n) => `约 ${n} 分钟`,
     nothingToDo: '全部已就绪，只运行验证',
-    sure: (name) => `其中部分操作不可撤销。请输入集群名称 ${name} 以开始。`,
+    confirmByName: (name) => `其中部分操作不可撤销。请输入集群名称 ${name} 以开始。`,
     typeName: '集群名称',
   },
 });

@@ -9,7 +9,7 @@ const en = {
   deployWith: (file: string) => `On your own servers, with the bundle ${file}. You need their addresses and a login.`,
   deployName: 'Name of the cluster',
   nameTaken: 'There is a cluster with this name already; it is in the list below',
-  deployNameWrong: 'Lower-case letters, digits and -, for example prod',
+  deployNameInvalid: 'Lower-case letters, digits and -, for example prod',
   deployDo: 'Begin',
   practise: 'Practise first',
   practiseLead: 'The same steps with simulated nodes. Nothing can break.',
@@ -19,8 +19,8 @@ const en = {
   openLead: 'A workspace from another computer',
   survey: 'Survey a site',
   surveyLead: 'Probe servers without changing them',
-  makePackage: 'Make a bundle',
-  makePackageLead: 'On a computer with internet',
+  buildBundle: 'Make a bundle',
+  buildBundleLead: 'On a computer with internet',
   handbook: 'Handbook',
   handbookLead: 'How to install and operate',
   troubleshooting: 'Troubleshooting',
@@ -50,7 +50,7 @@ const en = {
   practice: 'practice',
   name: 'Name',
   state: 'State',
-  // the words of the health check; its module is too large for the first page
+  // duplicates the health check's labels, whose module is too large for the initial load
   verdicts: { healthy: 'healthy', 'at-risk': 'at risk', failing: 'unhealthy', unknown: 'unknown' } satisfies Record<
     LastCheck['verdict'],
     string
@@ -77,7 +77,7 @@ const en = {
   paused: (name: string) => `The deployment of ${name} is paused`,
   laterPaused: (name: string) => `A run on ${name} is paused`,
   pausedLead: 'Running steps finish; no new ones start until you continue.',
-  look: 'View',
+  view: 'View',
   resume: 'Open the run',
 };
 
@@ -91,7 +91,7 @@ export const welcome = dictionary({
     deployWith: (file) => `使用离线包 ${file} 部署到您自己的服务器。需要服务器的地址和登录方式。`,
     deployName: '集群名称',
     nameTaken: '已有同名集群，见下方列表',
-    deployNameWrong: '小写字母、数字和 -，例如 prod',
+    deployNameInvalid: '小写字母、数字和 -，例如 prod',
     deployDo: '开始',
     practise: '先演练',
     practiseLead: '流程完全相同，但节点由本程序模拟，不会影响任何服务器。',
@@ -101,8 +101,8 @@ export const welcome = dictionary({
     openLead: '打开在其他计算机上创建的工作区',
     survey: '勘察现场',
     surveyLead: '只查看服务器，不做任何更改',
-    makePackage: '制作离线包',
-    makePackageLead: '在联网的计算机上进行',
+    buildBundle: '制作离线包',
+    buildBundleLead: '在联网的计算机上进行',
     handbook: '手册',
     handbookLead: '部署与运维指南',
     troubleshooting: '故障排查',
@@ -154,7 +154,7 @@ export const welcome = dictionary({
     paused: (name) => `${name} 的部署已暂停`,
     laterPaused: (name) => `${name} 上的运行已暂停`,
     pausedLead: '正在进行的步骤会执行完；在您继续之前，不再启动新步骤。',
-    look: '查看',
+    view: '查看',
     resume: '查看运行',
   },
 });

@@ -17,7 +17,7 @@ export const helpTopics: Readonly<Record<StepName | 'overview' | 'make-package' 
   open: ['security', 'after-a-lost-workspace'],
 };
 
-/** Where the handbook explains a page. */
+/** Returns the route of the handbook section that explains a page. */
 export function helpFor(route: Route): Route {
   if (route.page === 'welcome' || route.page === 'handbook' || route.page === 'troubleshooting') return { page: 'handbook' };
   const name = route.page === 'cluster' ? (route.step ?? (route.run === undefined ? 'overview' : 'deploy')) : route.page;

@@ -37,14 +37,14 @@ test('every route can be parsed from its hash, with any workspace path', () => {
   );
 });
 
-test("an invalid hash gives the first page, or the cluster's page", () => {
+test("an invalid hash falls back to the welcome page, or to the cluster's page", () => {
   for (const hash of ['', '#', '#/', '#/nowhere', '#/cluster', '#/cluster/', '#/cluster/%', 'javascript:alert(1)'])
     expect(parseRoute(hash)).toEqual(welcome);
   expect(parseRoute('#/cluster/%2Fa/nowhere')).toEqual({ page: 'cluster', dir: '/a', step: undefined });
   expect(parseRoute('#/cluster/%2Fa/network/%22]')).toEqual({ page: 'cluster', dir: '/a', step: 'network' });
 });
 
-test('any text gives a route', () => {
+test('any text parses to a route', () => {
   fc.assert(
     fc.property(fc.string(), (text) => {
       expect(parseRoute(text).page).toBeTypeOf('string');

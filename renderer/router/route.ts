@@ -15,7 +15,7 @@ export type ScreenName = (typeof screenNames)[number];
 export const pageNames = ['practice', 'survey', 'make-package', 'open', 'handbook', 'troubleshooting'] as const;
 export type PageName = (typeof pageNames)[number];
 
-/** What the window shows. A cluster is identified by its workspace; without a screen its overview is shown. */
+/** What the UI shows. A cluster is identified by its workspace directory; without a step its overview is shown. */
 export type Route =
   | { readonly page: PageName }
   | {
@@ -26,7 +26,7 @@ export type Route =
     }
   | {
       readonly page: 'welcome';
-      /** The path of a package that was opened with the application, for a new cluster. */
+      /** The path of a bundle that was opened with the application, for a new cluster. */
       readonly bundle?: string;
     }
   | {
@@ -45,9 +45,9 @@ export const welcome: Route = { page: 'welcome' };
 
 /** Parses a hash such as `#/cluster/%2Fsrv%2Fdemo/nodes`; anything invalid gives the first page. */
 export function parseRoute(hash: string): Route {
-  const [first = '', dir = '', last, id = '', of = ''] = hash.replace(/^#?\/?/, '').split('/');
+  const [first = '', dir = '', last, id = '', nodeSegment = ''] = hash.replace(/^#?\/?/, '').split('/');
   const page = pageNames.find((name) => name === first);
-  if (page === 'handbook' && /^[a-z-]{1,64}$/.test(dir)) return { page, chapter: dir, section: sectionIn(last ?? '') };
+  if (page === 'handbook' && /^[a-z-]{1,64}$/.test(dir)) return { page, chapter: dir, section: parseSection(last ?? '') };
   if (page !== undefined) return { page };
   if (first === 'with' && decode(dir) !== '') return { page: 'welcome', bundle: decode(dir) };
   const decoded = first === 'cluster' ? decode(dir) : '';
@@ -56,7 +56,7 @@ export function parseRoute(hash: string): Route {
   const step = screenNames.find((name) => name === last);
   if (step === 'node-status') return { page: 'cluster', dir: decoded, step, ...(decode(id) !== '' && { node: decode(id) }) };
   const field = step !== undefined && /^[\w.-]{1,64}$/.test(id) ? id : undefined;
-  const node = field === undefined ? '' : decode(of);
+  const node = field === undefined ? '' : decode(nodeSegment);
   return { page: 'cluster', dir: decoded, step, field, ...(node !== '' && { node }) };
 }
 
@@ -66,12 +66,12 @@ export function hashOf(route: Route): string {
   if ('chapter' in route) return `#/handbook/${route.chapter}${route.section === undefined ? '' : `/${route.section}`}`;
   if (route.page !== 'cluster') return `#/${route.page}`;
   const { dir, step, field, node, run } = route;
-  const aimed = (step === 'node-status' ? [node] : field === undefined ? [] : [field, node]).flatMap((part) => part ?? []);
-  const rest = run !== undefined ? ['runs', run] : step === undefined ? [] : [step, ...aimed];
+  const target = (step === 'node-status' ? [node] : field === undefined ? [] : [field, node]).flatMap((part) => part ?? []);
+  const rest = run !== undefined ? ['runs', run] : step === undefined ? [] : [step, ...target];
   return `#/${['cluster', dir, ...rest].map(encodeURIComponent).join('/')}`;
 }
 
-const sectionIn = (text: string): number | string | undefined =>
+const parseSection = (text: string): number | string | undefined =>
   /^\d{1,3}$/.test(text) ? Number(text) : /^[a-z][a-z-]{0,63}$/.test(text) ? text : undefined;
 
 function decode(text: string): string {

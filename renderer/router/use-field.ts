@@ -2,29 +2,30 @@ import { useEffect } from 'react';
 import { useRoute } from './use-route.tsx';
 
 /**
- * Focuses the field in the address (`data-field`) as soon as its screen is rendered. If it is not shown because another choice was
- * made above it, that choice is focused.
- * @param of the field that stands for it, as the table for one of its columns; with the node that it belongs to
+ * Focuses the field named in the URL (`data-field`) once its screen has rendered. If another option hides the field, that
+ * option's control is focused instead.
+ * @param resolveField maps a field and its node to the control to focus, such as the table for one of its columns
  */
-export function useField(of: (field: string, node: string | undefined) => string = (field) => field): void {
+export function useField(resolveField: (field: string, node: string | undefined) => string = (field) => field): void {
   const route = useRoute();
   const { field, node } = route.page === 'cluster' ? route : {};
   useEffect(() => {
     if (field === undefined) return undefined;
-    const wanted = of(field, node);
+    const target = resolveField(field, node);
     // after the browser has laid out the new screen
     const frame = requestAnimationFrame(() => {
-      const shown = document.querySelector(`[data-field="${CSS.escape(wanted)}"]`);
-      const [part = ''] = wanted.split('.');
-      const found = shown ?? document.querySelector(`[data-field="${CSS.escape(part)}"], [data-field^="${CSS.escape(part)}."]`);
-      if (!(found instanceof HTMLElement)) {
+      const exactMatch = document.querySelector(`[data-field="${CSS.escape(target)}"]`);
+      const [prefix = ''] = target.split('.');
+      const element =
+        exactMatch ?? document.querySelector(`[data-field="${CSS.escape(prefix)}"], [data-field^="${CSS.escape(prefix)}."]`);
+      if (!(element instanceof HTMLElement)) {
         document.querySelector('main')?.focus();
         return;
       }
       // collapsed content cannot get the focus
-      found.closest('details')?.setAttribute('open', '');
-      found.focus();
-      if (document.activeElement !== found) found.querySelector<HTMLElement>('input:checked, input, button')?.focus();
+      element.closest('details')?.setAttribute('open', '');
+      element.focus();
+      if (document.activeElement !== element) element.querySelector<HTMLElement>('input:checked, input, button')?.focus();
     });
     return () => cancelAnimationFrame(frame);
   }, [field, node]);

@@ -1,12 +1,12 @@
 import { useSyncExternalStore } from 'react';
 import { hashOf, parseRoute, type Route } from './route.ts';
 
-const subscribe = (changed: () => void) => {
-  window.addEventListener('hashchange', changed);
-  return () => window.removeEventListener('hashchange', changed);
+const subscribe = (listener: () => void) => {
+  window.addEventListener('hashchange', listener);
+  return () => window.removeEventListener('hashchange', listener);
 };
 
-/** The present route. */
+/** The current route. */
 export const useRoute = (): Route => parseRoute(useSyncExternalStore(subscribe, () => window.location.hash));
 
 /** Opens a route like a link, so that the back button works. */

@@ -14,7 +14,7 @@ const OpenCluster = later(
   ),
 );
 
-/** The screen in the address. */
+/** Renders the screen for the current route. */
 export function App() {
   const route = useRoute();
   if (route.page === 'cluster')

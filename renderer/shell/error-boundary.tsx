@@ -35,11 +35,11 @@ export class ErrorBoundary extends Component<Props, State> {
 }
 
 function Crashed({ error, retry }: { readonly error: string; readonly retry: () => void }) {
-  const words = useWords(shell);
+  const messages = useWords(shell);
   return (
     <div role="alert">
-      <Blank title={words.crashed} lead={words.crashedLead(error)}>
-        <Button onClick={retry}>{words.showAgain}</Button>
+      <Blank title={messages.crashed} lead={messages.crashedLead(error)}>
+        <Button onClick={retry}>{messages.showAgain}</Button>
       </Blank>
     </div>
   );

@@ -19,34 +19,34 @@ export function Frame({
   readonly sidebar?: ReactNode;
   readonly children: ReactNode;
 }) {
-  const words = useWords(shell);
-  const main = useRef<HTMLElement>(null);
+  const messages = useWords(shell);
+  const mainRef = useRef<HTMLElement>(null);
   const route = useRoute();
-  const at = hashOf(route);
-  // a run says so itself, with the time up to which it is known
+  const hash = hashOf(route);
+  // the run page shows its own notice, with the time of its last event
   const showsRun = route.page === 'cluster' && (route.step === 'deploy' || route.run !== undefined);
   const isLost = useIsLost() && !showsRun;
-  const before = useRef(at);
-  // a field in the address takes the focus itself (useField), and so does a section of the handbook
-  const isAimed = 'chapter' in route ? route.section !== undefined : route.page === 'cluster' && route.field !== undefined;
+  const previousHash = useRef(hash);
+  // a field in the URL focuses itself (`useField`), and so does a handbook section
+  const hasFocusTarget = 'chapter' in route ? route.section !== undefined : route.page === 'cluster' && route.field !== undefined;
   useEffect(() => {
-    if (before.current !== at && !isAimed) main.current?.focus();
-    before.current = at;
-  }, [at, isAimed]);
+    if (previousHash.current !== hash && !hasFocusTarget) mainRef.current?.focus();
+    previousHash.current = hash;
+  }, [hash, hasFocusTarget]);
   return (
     <div className={sidebar === undefined ? 'shell alone' : 'shell'}>
-      <button type="button" className="skip" onClick={() => main.current?.focus()}>
-        {words.skip}
+      <button type="button" className="skip" onClick={() => mainRef.current?.focus()}>
+        {messages.skip}
       </button>
       <Header cluster={cluster} />
       {sidebar}
-      <main className="main" ref={main} tabIndex={-1}>
+      <main className="main" ref={mainRef} tabIndex={-1}>
         {isLost && (
           <div className="lost">
             <EngineLost at={0} />
           </div>
         )}
-        <ErrorBoundary screen={at}>
+        <ErrorBoundary screen={hash}>
           <Suspense fallback={<Loading />}>{children}</Suspense>
         </ErrorBoundary>
       </main>

@@ -22,16 +22,16 @@ export interface HeaderProps {
 
 /** The top line: the cluster's name, whether changes are saved, the language and the theme. */
 export function Header({ cluster }: HeaderProps) {
-  const words = useWords(shell);
+  const messages = useWords(shell);
   const { language, theme, change } = usePreferences();
   const route = useRoute();
   const hasHelp = route.page !== 'handbook' && route.page !== 'welcome';
-  const other = theme === 'light' ? words.toDark : words.toLight;
+  const themeToggleLabel = theme === 'light' ? messages.toDark : messages.toLight;
   return (
     <>
       <header className="header">
-        <a className="home" href={hashOf(welcome)} aria-label={`Barque: ${words.home}`}>
-          <Masts />
+        <a className="home" href={hashOf(welcome)} aria-label={`Barque: ${messages.home}`}>
+          <Logo />
           Barque
         </a>
         {cluster !== undefined && (
@@ -41,20 +41,20 @@ export function Header({ cluster }: HeaderProps) {
             </a>
             <span className="saving" data-state={cluster.saving.state} role="status">
               {cluster.saving.state === 'saved' && cluster.summary.stands
-                ? cluster.isPending && words.savedAsDraft
-                : words.saving[cluster.saving.state]}
+                ? cluster.isPending && messages.savedAsDraft
+                : messages.saving[cluster.saving.state]}
             </span>
           </>
         )}
         <div className="end">
           {hasHelp && (
             <a className="help" href={hashOf(helpFor(route))}>
-              {words.help}
+              {messages.help}
             </a>
           )}
           <SegmentedControl
             size="xs"
-            aria-label={words.language}
+            aria-label={messages.language}
             value={language}
             onChange={(value: Language) => change({ language: value })}
             data={[
@@ -66,8 +66,8 @@ export function Header({ cluster }: HeaderProps) {
           <ActionIcon
             variant="default"
             size={30}
-            aria-label={other}
-            title={other}
+            aria-label={themeToggleLabel}
+            title={themeToggleLabel}
             onClick={() => change({ theme: theme === 'light' ? 'dark' : 'light' })}
           >
             <span aria-hidden>{theme === 'light' ? '☾' : '☀'}</span>
@@ -76,8 +76,8 @@ export function Header({ cluster }: HeaderProps) {
       </header>
       {cluster?.summary.practice === true && (
         <div className="practice" role="note">
-          <strong>{words.practice}</strong>
-          {words.practiceLead}
+          <strong>{messages.practice}</strong>
+          {messages.practiceLead}
           {cluster.practice}
         </div>
       )}
@@ -86,7 +86,7 @@ export function Header({ cluster }: HeaderProps) {
 }
 
 /** The logo: three masts and a hull. */
-const Masts = () => (
+const Logo = () => (
   <svg width="22" height="22" viewBox="0 0 22 22" fill="none" stroke="currentColor" strokeWidth="1.6" aria-hidden>
     <path d="M2 15h18l-2.6 4.2H4.6z" fill="var(--accent)" stroke="none" />
     <path d="M5.5 14V6M11 14V3M16.5 14V7" strokeLinecap="round" />

@@ -7,25 +7,25 @@ import { useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 import { Header } from './header.tsx';
 
-/** Shown in a tab without this launch's access token: takes the address that Barque has printed, here or in the address bar. */
+/** Shown in a tab without the access token. Accepts the URL that Barque printed, in the form or in the address bar. */
 export function NoAccess() {
-  const words = useWords(shell);
-  const [typed, setTyped] = useState('');
-  const [asked, setAsked] = useState(false);
-  const isWrong = tokenIn(typed) === undefined;
+  const messages = useWords(shell);
+  const [url, setUrl] = useState('');
+  const [isSubmitted, setSubmitted] = useState(false);
+  const isInvalid = tokenIn(url) === undefined;
   useEffect(() => {
-    // an address that differs only after # does not load the page again
-    const changed = () => {
+    // a URL that differs only in its fragment does not reload the page
+    const handleHashChange = () => {
       if (tokenIn(window.location.hash) !== undefined) window.location.reload();
     };
-    window.addEventListener('hashchange', changed);
-    return () => window.removeEventListener('hashchange', changed);
+    window.addEventListener('hashchange', handleHashChange);
+    return () => window.removeEventListener('hashchange', handleHashChange);
   }, []);
-  const submit = (event: SubmitEvent) => {
+  const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
-    setAsked(true);
-    if (isWrong) return;
-    const address = typed.trim();
+    setSubmitted(true);
+    if (isInvalid) return;
+    const address = url.trim();
     if (/^https?:/.test(address)) window.location.assign(address);
     else window.location.hash = tokenIn(address) ?? '';
   };
@@ -33,18 +33,18 @@ export function NoAccess() {
     <div className="shell alone">
       <Header />
       <main className="main">
-        <Screen title={words.noAccess} lead={words.noAccessLead}>
+        <Screen title={messages.noAccess} lead={messages.noAccessLead}>
           <Panel>
-            <form onSubmit={submit} className="path-field">
+            <form onSubmit={handleSubmit} className="path-field">
               <TextInput
-                label={words.printedAddress}
+                label={messages.printedAddress}
                 placeholder="http://127.0.0.1:…/#…"
-                value={typed}
-                onChange={(event) => setTyped(event.currentTarget.value)}
-                error={asked && isWrong ? words.noAddress : undefined}
+                value={url}
+                onChange={(event) => setUrl(event.currentTarget.value)}
+                error={isSubmitted && isInvalid ? messages.noAddress : undefined}
                 data-autofocus
               />
-              <Button type="submit">{words.connect}</Button>
+              <Button type="submit">{messages.connect}</Button>
             </form>
           </Panel>
         </Screen>

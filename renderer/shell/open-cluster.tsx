@@ -11,7 +11,7 @@ import { useWords } from '../locales/language.tsx';
 import { shell } from '../locales/shell.ts';
 import { consolePages, isConsolePage } from '../router/console-pages.ts';
 import type { ScreenName } from '../router/route.ts';
-import { openCluster, type ClusterStore } from '../store/cluster.ts';
+import { openCluster, wasBegun, type ClusterStore } from '../store/cluster.ts';
 import { ClusterContext, useCluster } from '../store/use-cluster.tsx';
 import { Frame } from './frame.tsx';
 import { PendingBar } from './pending-bar.tsx';
@@ -25,7 +25,6 @@ import { VaultLocked } from './vault-locked.tsx';
 import { SyncButton } from '../components/sync-button.tsx';
 import { hasPending } from '../store/pending.ts';
 import { LookContext, useLook } from '../store/use-look.ts';
-import { wasBegun } from '../store/was-begun.ts';
 
 type Opening =
   | { readonly state: 'opening' }
@@ -33,50 +32,50 @@ type Opening =
   | { readonly state: 'open'; readonly store: ClusterStore };
 
 /** The workspace of a cluster and the screen to show: a named one, an earlier run, or the overview. */
-interface Opens {
+interface ClusterRouteProps {
   readonly dir: string;
   readonly step: ScreenName | undefined;
   readonly run: string | undefined;
 }
 
 /** Opens a cluster and shows one of its screens. Its store exists as long as the cluster is shown. */
-export function OpenCluster({ dir, step, run }: Opens) {
+export function OpenCluster({ dir, step, run }: ClusterRouteProps) {
   const engine = useEngine();
-  const words = useWords(shell);
+  const messages = useWords(shell);
   const [opening, setOpening] = useState<Opening>({ state: 'opening' });
-  const [round, setRound] = useState(0);
+  const [attempt, setAttempt] = useState(0);
   useEffect(() => {
-    const left = new AbortController();
+    const controller = new AbortController();
     let store: ClusterStore | undefined;
     const flush = () => void store?.getState().flush();
-    openCluster(engine, dir, left.signal).then(
+    openCluster(engine, dir, controller.signal).then(
       (opened) => {
-        if (left.signal.aborted) return;
+        if (controller.signal.aborted) return;
         store = opened;
         setOpening({ state: 'open', store: opened });
       },
-      (thrown: unknown) => {
-        if (!left.signal.aborted) setOpening({ state: 'failed', problems: problemsOf(thrown) });
+      (error: unknown) => {
+        if (!controller.signal.aborted) setOpening({ state: 'failed', problems: problemsOf(error) });
       },
     );
     // The window may be closed or hidden at any time.
     window.addEventListener('pagehide', flush);
     document.addEventListener('visibilitychange', flush);
     // The same cluster may have been changed in another window.
-    const catchUp = () =>
+    const reload = () =>
       void store
         ?.getState()
         .catchUp()
         .catch(() => undefined);
-    window.addEventListener('focus', catchUp);
+    window.addEventListener('focus', reload);
     return () => {
       window.removeEventListener('pagehide', flush);
       document.removeEventListener('visibilitychange', flush);
-      window.removeEventListener('focus', catchUp);
+      window.removeEventListener('focus', reload);
       flush();
-      left.abort();
+      controller.abort();
     };
-  }, [engine, dir, round]);
+  }, [engine, dir, attempt]);
 
   if (opening.state === 'open')
     return (
@@ -84,7 +83,7 @@ export function OpenCluster({ dir, step, run }: Opens) {
         <UnlockContext value={UnlockButton}>
           <SyncContext value={SyncButton}>
             <NameContext value={Named}>
-              <Opened dir={dir} step={step} run={run} />
+              <ClusterScreen dir={dir} step={step} run={run} />
             </NameContext>
           </SyncContext>
         </UnlockContext>
@@ -93,14 +92,14 @@ export function OpenCluster({ dir, step, run }: Opens) {
   return (
     <Frame>
       {opening.state === 'opening' ? (
-        <Loading what={words.opening} />
+        <Loading what={messages.opening} />
       ) : (
-        <Screen title={words.cannotOpen} lead={<code>{dir}</code>}>
+        <Screen title={messages.cannotOpen} lead={<code>{dir}</code>}>
           <ProblemList
             problems={opening.problems}
             retry={() => {
               setOpening({ state: 'opening' });
-              setRound((n) => n + 1);
+              setAttempt((n) => n + 1);
             }}
           />
         </Screen>
@@ -109,7 +108,7 @@ export function OpenCluster({ dir, step, run }: Opens) {
   );
 }
 
-function Opened({ dir, step, run }: Opens) {
+function ClusterScreen({ dir, step, run }: ClusterRouteProps) {
   const summary = useCluster((state) => state.summary);
   const saving = useCluster((state) => state.saving);
   useRunEnd(step === 'deploy' || (run !== undefined && run === summary.run?.id));
@@ -118,7 +117,7 @@ function Opened({ dir, step, run }: Opens) {
   const visit = useCluster((state) => state.visit);
   useEffect(() => step && visit(step), [step, visit]);
   const isLive = run === undefined && (step === undefined || (isConsolePage(step) && consolePages[step].showsStatus === true));
-  const look = useLook(dir, isLive && wasBegun(summary));
+  const live = useLook(dir, isLive && wasBegun(summary));
   const Page = step === undefined ? OverviewPage : screens[step];
   const practice = (
     <>
@@ -127,7 +126,7 @@ function Opened({ dir, step, run }: Opens) {
     </>
   );
   return (
-    <LookContext value={look}>
+    <LookContext value={live}>
       <Frame
         cluster={{ summary, saving, isPending, practice }}
         sidebar={<Sidebar dir={dir} current={run === undefined ? step : 'history'} />}

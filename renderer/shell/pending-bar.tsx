@@ -7,19 +7,19 @@ import { useCluster } from '../store/use-cluster.tsx';
 
 /** On every screen of a deployed cluster, until its changed settings are applied or discarded. */
 export function PendingBar() {
-  const words = useWords(consoleWords).pending;
+  const messages = useWords(consoleWords).pending;
   const dir = useCluster(({ summary }) => summary.dir);
   const count = useCluster((state) => unapplied(state).length);
-  const begin = useCluster((state) => state.begin);
+  const openDialog = useCluster((state) => state.begin);
   return (
     <div className="banner warn pending-bar" role="status">
-      <strong>{count === 0 ? words.invalid : words.count(count)}</strong>
+      <strong>{count === 0 ? messages.invalid : messages.count(count)}</strong>
       <span className="buttons">
-        <Button size="xs" variant="default" onClick={() => begin({ operation: 'discard' })}>
-          {words.discard}
+        <Button size="xs" variant="default" onClick={() => openDialog({ operation: 'discard' })}>
+          {messages.discard}
         </Button>
         <Button size="xs" variant="default" component="a" href={hashOf({ page: 'cluster', dir, step: 'confirm' })}>
-          {words.review}
+          {messages.review}
         </Button>
       </span>
     </div>

@@ -14,17 +14,17 @@ import { useLive } from '../store/use-look.ts';
 
 type Hint = 'joinWillFail' | 'isOff' | 'isFull' | 'isDamaged';
 
-/** Situations to practise with one click. Each leads to the page on which it is dealt with. */
+/** A menu of one-click practice exercises. Each opens the page on which the fault is handled. */
 export function PracticeExercises() {
-  const words = useWords(consoleWords).exercises;
+  const messages = useWords(consoleWords).exercises;
   const language = useLanguage();
   const store = useClusterStore();
-  const { dir, stands, run } = useCluster(({ summary }) => summary);
+  const { dir, stands: isDeployed, run } = useCluster(({ summary }) => summary);
   const nodes = useCluster(({ draft }) => draft.nodes);
-  const begin = useBegin();
-  const { again } = useLive();
-  // until the next run
-  const [told, setTold] = useState<{ readonly hint: Hint; readonly node: string; readonly run: string | undefined }>();
+  const openDialog = useBegin();
+  const { again: refresh } = useLive();
+  // shown until the next run
+  const [notice, setNotice] = useState<{ readonly hint: Hint; readonly node: string; readonly run: string | undefined }>();
   const masters = nodes.filter(({ roles }) => roles !== 'worker');
   const inject = useAction(async (engine, signal, row: NodeDraft | undefined, fault: PracticeFault | 'damage', hint: Hint) => {
     const hosts = await engine['practice.hosts']({ dir }, signal);
@@ -34,44 +34,49 @@ export function PracticeExercises() {
       const damaged = masters.slice(-2).flatMap((master) => hostOf(hosts, master)?.name ?? []);
       await engine['practice.damage']({ dir, masters: damaged, host: host.name }, signal);
     } else await engine['practice.inject']({ dir, host: host.name, fault }, signal);
-    setTold({ hint, node: row.name, run: run?.id });
-    if (!stands) return;
+    setNotice({ hint, node: row.name, run: run?.id });
+    if (!isDeployed) return;
     goTo({ page: 'cluster', dir });
-    again();
+    refresh();
   });
   const upgrade = () =>
-    begin?.({ operation: 'upgrade', bundle: upgradeBundleOf(store.getState().draft.bundle), accepted: [], services: [] });
+    openDialog?.({ operation: 'upgrade', bundle: upgradeBundleOf(store.getState().draft.bundle), accepted: [], services: [] });
   const [failure] = inject.problems;
   return (
     <>
       <b className="exercises" role="status">
-        {failure ? explainInWindow(failure, language).what : told && told.run === run?.id && words[told.hint](told.node)}
+        {failure
+          ? explainInWindow(failure, language).what
+          : notice && notice.run === run?.id && messages[notice.hint](notice.node)}
       </b>
       <Menu position="bottom-end">
         <Menu.Target>
           <button type="button" className="faults-open">
-            {words.title}
+            {messages.title}
           </button>
         </Menu.Target>
         <Menu.Dropdown>
-          <Menu.Item disabled={stands || nodes.length < 2} onClick={() => inject.run(nodes.at(-1), 'join-fails', 'joinWillFail')}>
-            {words.failedJoin}
+          <Menu.Item
+            disabled={isDeployed || nodes.length < 2}
+            onClick={() => inject.run(nodes.at(-1), 'join-fails', 'joinWillFail')}
+          >
+            {messages.failedJoin}
           </Menu.Item>
-          <Menu.Label>{words.deployed}</Menu.Label>
-          <Menu.Item disabled={!stands} onClick={() => inject.run(masters[0], 'power-off', 'isOff')}>
-            {words.loseMaster}
+          <Menu.Label>{messages.deployed}</Menu.Label>
+          <Menu.Item disabled={!isDeployed} onClick={() => inject.run(masters[0], 'power-off', 'isOff')}>
+            {messages.loseMaster}
           </Menu.Item>
-          <Menu.Item disabled={!stands} onClick={() => inject.run(nodes.at(-1), 'disk-full', 'isFull')}>
-            {words.fullDisk}
+          <Menu.Item disabled={!isDeployed} onClick={() => inject.run(nodes.at(-1), 'disk-full', 'isFull')}>
+            {messages.fullDisk}
           </Menu.Item>
-          <Menu.Item disabled={!stands || !begin} onClick={() => inject.run(nodes.at(-1), 'damage', 'isDamaged')}>
-            {words.loseFiles}
+          <Menu.Item disabled={!isDeployed || !openDialog} onClick={() => inject.run(nodes.at(-1), 'damage', 'isDamaged')}>
+            {messages.loseFiles}
           </Menu.Item>
-          <Menu.Item disabled={!stands || !begin} onClick={() => begin?.({ operation: 'add-nodes' })}>
-            {words.scaleOut}
+          <Menu.Item disabled={!isDeployed || !openDialog} onClick={() => openDialog?.({ operation: 'add-nodes' })}>
+            {messages.scaleOut}
           </Menu.Item>
-          <Menu.Item disabled={!stands || !begin} onClick={upgrade}>
-            {words.upgrade}
+          <Menu.Item disabled={!isDeployed || !openDialog} onClick={upgrade}>
+            {messages.upgrade}
           </Menu.Item>
         </Menu.Dropdown>
       </Menu>

@@ -13,18 +13,18 @@ import { usePracticeHosts } from '../components/practice-hosts.tsx';
 
 /** The simulated faults, on every screen of a practice cluster: add or remove them. */
 export function PracticeFaults() {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const common = useWords(shared);
-  const [opened, open] = useState(false);
+  const [opened, setOpened] = useState(false);
   return (
     <>
-      <button type="button" className="faults-open" onClick={() => open(true)}>
-        {words.faultsOpen}
+      <button type="button" className="faults-open" onClick={() => setOpened(true)}>
+        {messages.faultsOpen}
       </button>
       <Modal
         opened={opened}
-        onClose={() => open(false)}
-        title={words.faultsTitle}
+        onClose={() => setOpened(false)}
+        title={messages.faultsTitle}
         size="lg"
         closeButtonProps={{ 'aria-label': common.close }}
       >
@@ -35,50 +35,51 @@ export function PracticeFaults() {
 }
 
 function Faults() {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const { dir } = useCluster((state) => state.summary);
   const names = usePracticeHosts().map(({ name }) => name);
-  const [chosen, setHost] = useState<string | undefined>(undefined);
-  const host = chosen ?? names[0] ?? '';
+  const [selectedHost, setHost] = useState<string | undefined>(undefined);
+  const host = selectedHost ?? names[0] ?? '';
   const [fault, setFault] = useState<PracticeFault>('join-fails');
-  const [list, again] = useCall(dir, (engine, signal) => engine['practice.faults']({ dir }, signal));
+  const [list, refetch] = useCall(dir, (engine, signal) => engine['practice.faults']({ dir }, signal));
   const change = useAction(
-    async (engine, signal, what: 'practice.inject' | 'practice.mend', on: string, which: PracticeFault) => {
-      await engine[what]({ dir, host: on, fault: which }, signal);
-      again();
+    async (engine, signal, call: 'practice.inject' | 'practice.mend', hostName: string, faultKind: PracticeFault) => {
+      await engine[call]({ dir, host: hostName, fault: faultKind }, signal);
+      refetch();
     },
   );
   return (
     <div className="stack">
-      <p className="quiet">{words.faultsLead}</p>
+      <p className="quiet">{messages.faultsLead}</p>
       <div className="path-field">
         <Select
-          label={words.fault}
+          label={messages.fault}
           value={fault}
           onChange={(value) => setFault(value ?? 'join-fails')}
-          data={practiceFaults.map((value) => ({ value, label: words.faults[value] }))}
+          data={practiceFaults.map((value) => ({ value, label: messages.faults[value] }))}
         />
-        <Select label={words.host} searchable value={host} onChange={(value) => setHost(value ?? '')} data={names} />
+        <Select label={messages.host} searchable value={host} onChange={(value) => setHost(value ?? '')} data={names} />
         <Button disabled={host === ''} loading={change.busy} onClick={() => change.run('practice.inject', host, fault)}>
-          {words.inject}
+          {messages.inject}
         </Button>
       </div>
       <ProblemList problems={change.problems} />
-      <Answer of={list} again={again}>
+      <Answer of={list} again={refetch}>
         {(faults) =>
           faults.length === 0 ? (
-            <p className="quiet">{words.noFaults}</p>
+            <p className="quiet">{messages.noFaults}</p>
           ) : (
             <table className="plain">
               <tbody>
-                {faults.map((one) => (
-                  <tr key={`${one.host} ${one.fault}`}>
-                    <td className="mono">{one.host}</td>
+                {faults.map((active) => (
+                  <tr key={`${active.host} ${active.fault}`}>
+                    <td className="mono">{active.host}</td>
                     <td>
-                      {words.faults[one.fault]}
-                      {one.shows !== undefined && (
+                      {messages.faults[active.fault]}
+                      {active.shows !== undefined && (
                         <small className="shows">
-                          {one.fault === 'wrong-password' ? words.wantsPassword : words.showsKey} <code>{one.shows}</code>
+                          {active.fault === 'wrong-password' ? messages.newPassword : messages.newHostKey}{' '}
+                          <code>{active.shows}</code>
                         </small>
                       )}
                     </td>
@@ -86,9 +87,9 @@ function Faults() {
                       <Button
                         size="compact-xs"
                         variant="default"
-                        onClick={() => change.run('practice.mend', one.host, one.fault)}
+                        onClick={() => change.run('practice.mend', active.host, active.fault)}
                       >
-                        {words.mend}
+                        {messages.clearFault}
                       </Button>
                     </td>
                   </tr>

@@ -13,7 +13,10 @@ type Prompts = Question & { readonly ask: { readonly kind: 'prompts' } };
 const isTrust = (question: Question): question is Trust => question.ask.kind === 'trust';
 const isPrompts = (question: Question): question is Prompts => question.ask.kind === 'prompts';
 
-/** Questions to the operator, on any screen: all fingerprints together in the order of the nodes, and logins one by one. */
+/**
+ * Prompts from the engine, on any screen: all host key fingerprints in one dialog, in node order, and login prompts one at a
+ * time.
+ */
 export function Questions() {
   const questions = useCluster((state) => state.questions);
   const nodes = useCluster((state) => state.draft.nodes);
@@ -33,51 +36,51 @@ function useAnswer(): (question: Question, answers: readonly string[] | null) =>
   };
 }
 
-/** How long further hosts are waited for, in ms, so that their keys are in the same list. */
-const patience = 4000;
+/** How long to wait for more hosts, in ms, so that their keys appear in the same dialog. */
+const batchWaitMs = 4000;
 
-/** How many hosts may still show a key; none after some time without a new one. */
+/** Counts the connecting hosts that may still present a key; 0 once no new key has arrived for a while. */
 function useStillConnecting(questions: readonly Trust[]): number {
   const hosts = useCluster((state) => state.hosts);
   const [waited, setWaited] = useState(-1);
   useEffect(() => {
-    const timer = setTimeout(() => setWaited(questions.length), patience);
+    const timer = setTimeout(() => setWaited(questions.length), batchWaitMs);
     return () => clearTimeout(timer);
   }, [questions.length]);
-  const asked = new Set(questions.map(({ host }) => host));
-  const others = [...hosts].filter(([name, { state }]) => state === 'connecting' && !asked.has(name)).length;
-  return waited === questions.length ? 0 : others;
+  const promptedHosts = new Set(questions.map(({ host }) => host));
+  const connectingCount = [...hosts].filter(([name, { state }]) => state === 'connecting' && !promptedHosts.has(name)).length;
+  return waited === questions.length ? 0 : connectingCount;
 }
 
-function Fingerprints({ asked }: { readonly asked: readonly Trust[] }) {
-  const words = useWords(questionWords);
+function Fingerprints({ asked: pending }: { readonly asked: readonly Trust[] }) {
+  const messages = useWords(questionWords);
   const answerOne = useAnswer();
   // the status and a run may ask about the same key
-  const keyOf = ({ host, ask }: Trust): string => JSON.stringify([host, ask]);
-  const questions = [...new Map(asked.map((question) => [keyOf(question), question])).values()];
+  const questionKey = ({ host, ask }: Trust): string => JSON.stringify([host, ask]);
+  const questions = [...new Map(pending.map((question) => [questionKey(question), question])).values()];
   const answer = (question: Trust, answers: readonly string[] | null) =>
-    asked.filter((other) => keyOf(other) === keyOf(question)).forEach((same) => answerOne(same, answers));
-  const { shown, filter, more } = useLongList(questions, { first: 50 });
-  const others = useStillConnecting(questions);
-  const all = (answers: readonly string[] | null) => asked.forEach((question) => answerOne(question, answers));
+    pending.filter((other) => questionKey(other) === questionKey(question)).forEach((duplicate) => answerOne(duplicate, answers));
+  const { shown: visibleRows, filter, more: showMore } = useLongList(questions, { first: 50 });
+  const connectingCount = useStillConnecting(questions);
+  const answerAll = (answers: readonly string[] | null) => pending.forEach((question) => answerOne(question, answers));
   return (
-    <Modal opened onClose={() => all(null)} withCloseButton={false} size="xl" title={words.trustTitle(questions.length)}>
+    <Modal opened onClose={() => answerAll(null)} withCloseButton={false} size="xl" title={messages.trustTitle(questions.length)}>
       <p className="quiet">
-        <Prose text={words.trustLead} />
+        <Prose text={messages.trustLead} />
       </p>
       {filter}
       <div className="fingerprints">
         <table className="plain">
           <thead>
             <tr>
-              <th>{words.host}</th>
-              <th>{words.address}</th>
-              <th>{words.fingerprint}</th>
+              <th>{messages.host}</th>
+              <th>{messages.address}</th>
+              <th>{messages.fingerprint}</th>
               <th />
             </tr>
           </thead>
           <tbody>
-            {shown.map((question) => (
+            {visibleRows.map((question) => (
               <tr key={question.id}>
                 <td className="mono">{question.host}</td>
                 <td className="mono">{question.ask.address}</td>
@@ -85,7 +88,7 @@ function Fingerprints({ asked }: { readonly asked: readonly Trust[] }) {
                 <td className="right">
                   {questions.length > 1 && (
                     <Button size="compact-xs" variant="default" onClick={() => answer(question, ['yes'])}>
-                      {words.accept}
+                      {messages.accept}
                     </Button>
                   )}
                 </td>
@@ -93,19 +96,19 @@ function Fingerprints({ asked }: { readonly asked: readonly Trust[] }) {
             ))}
           </tbody>
         </table>
-        {more}
+        {showMore}
       </div>
       <div className="dialog-actions">
-        <Button variant="default" onClick={() => all(null)}>
-          {words.decline}
+        <Button variant="default" onClick={() => answerAll(null)}>
+          {messages.decline}
         </Button>
-        {others > 0 && (
+        {connectingCount > 0 && (
           <span className="quiet" role="status">
-            {words.moreHosts(others)}
+            {messages.moreHosts(connectingCount)}
           </span>
         )}
-        <Button data-autofocus disabled={others > 0} onClick={() => all(['yes'])}>
-          {questions.length === 1 ? words.accept : words.acceptAll(questions.length)}
+        <Button data-autofocus disabled={connectingCount > 0} onClick={() => answerAll(['yes'])}>
+          {questions.length === 1 ? messages.accept : messages.acceptAll(questions.length)}
         </Button>
       </div>
     </Modal>
@@ -113,18 +116,18 @@ function Fingerprints({ asked }: { readonly asked: readonly Trust[] }) {
 }
 
 function Login({ question }: { readonly question: Prompts }) {
-  const words = useWords(questionWords);
+  const messages = useWords(questionWords);
   const common = useWords(shared);
   const answer = useAnswer();
   const { instruction, prompts } = question.ask;
-  const [typed, setTyped] = useState<readonly string[]>(prompts.map(() => ''));
-  const submit = (event: SubmitEvent) => {
+  const [responses, setResponses] = useState<readonly string[]>(prompts.map(() => ''));
+  const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
-    answer(question, typed);
+    answer(question, responses);
   };
   return (
-    <Modal opened onClose={() => answer(question, null)} withCloseButton={false} title={words.promptsTitle(question.host)}>
-      <form onSubmit={submit}>
+    <Modal opened onClose={() => answer(question, null)} withCloseButton={false} title={messages.promptsTitle(question.host)}>
+      <form onSubmit={handleSubmit}>
         {instruction !== '' && <p className="quiet">{instruction}</p>}
         {prompts.map(({ text, echo }, index) => {
           const Field = echo ? TextInput : PasswordInput;
@@ -134,10 +137,10 @@ function Login({ question }: { readonly question: Prompts }) {
               label={text}
               autoComplete="off"
               data-autofocus={index === 0 ? true : undefined}
-              value={typed[index] ?? ''}
+              value={responses[index] ?? ''}
               onChange={(event) => {
                 const { value } = event.currentTarget;
-                setTyped((held) => held.with(index, value));
+                setResponses((previous) => previous.with(index, value));
               }}
             />
           );
@@ -146,7 +149,7 @@ function Login({ question }: { readonly question: Prompts }) {
           <Button variant="default" onClick={() => answer(question, null)}>
             {common.cancel}
           </Button>
-          <Button type="submit">{words.answer}</Button>
+          <Button type="submit">{messages.answer}</Button>
         </div>
       </form>
     </Modal>

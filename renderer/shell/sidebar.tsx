@@ -5,7 +5,7 @@ import { shell } from '../locales/shell.ts';
 import { consolePageNames, consolePages, isConsolePage } from '../router/console-pages.ts';
 import { hashOf, type ScreenName } from '../router/route.ts';
 import { useCluster } from '../store/use-cluster.tsx';
-import { wasBegun } from '../store/was-begun.ts';
+import { wasBegun } from '../store/cluster.ts';
 import { runState } from './step-state.ts';
 import { WizardSteps } from './wizard-steps.tsx';
 
@@ -17,16 +17,20 @@ interface Props {
 
 /** The wizard's steps until the cluster is deployed, and from then on the pages of its console. */
 export function Sidebar(props: Props) {
-  const words = useWords(shell);
+  const messages = useWords(shell);
   const summary = useCluster((state) => state.summary);
   const isSurvey = useCluster(({ draft }) => draft.purpose === 'survey');
   if (summary.stands) return <ConsolePages {...props} />;
-  const hasPast = wasBegun(summary) || summary.condition !== undefined;
-  const beside = isSurvey ? [] : hasPast ? ([undefined, 'backups', 'security', 'history'] as const) : (['security'] as const);
+  const hasHistory = wasBegun(summary) || summary.condition !== undefined;
+  const extraPages = isSurvey
+    ? []
+    : hasHistory
+      ? ([undefined, 'backups', 'security', 'history'] as const)
+      : (['security'] as const);
   return (
-    <nav className="rail" aria-label={isSurvey ? words.surveyRail : words.rail}>
+    <nav className="rail" aria-label={isSurvey ? messages.surveyRail : messages.rail}>
       <WizardSteps {...props} />
-      {beside.map((step) => (
+      {extraPages.map((step) => (
         <Page key={step ?? ''} {...props} step={step} />
       ))}
     </nav>
@@ -37,7 +41,7 @@ const settings = ['network', 'nodes', 'package', 'checks', 'confirm'] as const;
 
 function ConsolePages(props: Props) {
   const { dir, current } = props;
-  const words = useWords(consoleWords);
+  const messages = useWords(consoleWords);
   const { stepState } = useWords(shell);
   const language = useLanguage();
   const summary = useCluster((state) => state.summary);
@@ -45,14 +49,14 @@ function ConsolePages(props: Props) {
   const state = runState({ summary, lost });
   const inSettings = settings.some((step) => step === current);
   return (
-    <nav className="rail" aria-label={words.rail}>
+    <nav className="rail" aria-label={messages.rail}>
       {[undefined, ...consolePageNames.filter((name) => name !== 'history')].map((step) => (
         <Page key={step ?? ''} {...props} step={step} />
       ))}
       <a className="page" href={hashOf({ page: 'cluster', dir, step: 'network' })}>
-        {words.settings}
+        {messages.settings}
       </a>
-      {inSettings && settings.map((step) => <Page key={step} {...props} step={step} below={words.settingsPages[step]} />)}
+      {inSettings && settings.map((step) => <Page key={step} {...props} step={step} below={messages.settingsPages[step]} />)}
       <Page {...props} step="history" />
       <Page {...props} step="hand-over" />
       {summary.run !== undefined && (
@@ -63,7 +67,7 @@ function ConsolePages(props: Props) {
           data-state={state}
         >
           <span>
-            {words.latestRun}
+            {messages.latestRun}
             <small>
               {runTitles({ ...summary.run, nodes: [] }, language).name} · {stepState[state]}
             </small>
@@ -74,19 +78,24 @@ function ConsolePages(props: Props) {
   );
 }
 
-/** @param below its name as a part of the settings */
-function Page({ dir, current, step, below }: Props & { readonly step: ScreenName | undefined; readonly below?: string }) {
-  const words = useWords(shell);
+/** A sidebar link. `subLabel` is its label as an entry under Settings. */
+function Page({
+  dir,
+  current,
+  step,
+  below: subLabel,
+}: Props & { readonly step: ScreenName | undefined; readonly below?: string }) {
+  const messages = useWords(shell);
   const language = useLanguage();
   const title =
-    step === undefined ? words.overview : isConsolePage(step) ? consolePages[step].title[language] : words.steps[step];
+    step === undefined ? messages.overview : isConsolePage(step) ? consolePages[step].title[language] : messages.steps[step];
   return (
     <a
-      className={below === undefined ? 'page' : 'page below'}
+      className={subLabel === undefined ? 'page' : 'page below'}
       href={hashOf({ page: 'cluster', dir, step })}
       aria-current={current === step ? 'page' : undefined}
     >
-      {below ?? title}
+      {subLabel ?? title}
     </a>
   );
 }

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { emptyDraft, emptyNode, noRegistry, type Draft } from '../../shared/spec/draft/draft.ts';
 import { stepState, type Known } from './step-state.ts';
 
-const known = (change: Partial<Draft>, more: Partial<Known> = {}): Known => {
+const stateWith = (change: Partial<Draft>, overrides: Partial<Known> = {}): Known => {
   const draft = emptyDraft('prod');
   return {
     summary: {
@@ -23,18 +23,18 @@ const known = (change: Partial<Draft>, more: Partial<Known> = {}): Known => {
     refused: false,
     visited: new Set(['network', 'checks']),
     record: undefined,
-    ...more,
+    ...overrides,
   };
 };
 
 test.each<[string, Partial<Draft>]>([
-  ['further settings that no spec has', { more: 'kubeadm: {}' }],
-  ['certificates valid for no days', { certificates: { algorithm: '', authorities: '', leaves: '0' } }],
-  ['a network that is none', { network: { ...emptyDraft('').network, podSubnet: 'pods' } }],
+  ['unknown keys in the extra YAML', { more: 'kubeadm: {}' }],
+  ['a certificate validity of 0 days', { certificates: { algorithm: '', authorities: '', leaves: '0' } }],
+  ['an invalid pod CIDR', { network: { ...emptyDraft('').network, podSubnet: 'pods' } }],
   ['a registry without an address', { registry: { ...noRegistry, kind: 'external' } }],
 ])('the network step needs attention: %s', (_, change) => {
-  expect(stepState('network', known({}))).toBe('done');
-  expect(stepState('network', known(change))).toBe('attention');
+  expect(stepState('network', stateWith({}))).toBe('done');
+  expect(stepState('network', stateWith(change))).toBe('attention');
 });
 
 describe('a missing secret on the network screen', () => {
@@ -49,51 +49,51 @@ describe('a missing secret on the network screen', () => {
 
   test.each([
     ['the password of the registry', { registry }, 'registry.password'],
-    ['the key of the company’s authority', { parent }, 'company-ca.key'],
+    ['the key of the company’s CA', { parent }, 'company-ca.key'],
   ] as const)('%s needs attention until it is in the vault', (_, change, name) => {
-    expect(stepState('network', known(change))).toBe('attention');
-    expect(stepState('network', known(change, { kept: new Set([name]) }))).toBe('done');
+    expect(stepState('network', stateWith(change))).toBe('attention');
+    expect(stepState('network', stateWith(change, { kept: new Set([name]) }))).toBe('done');
     // the content of a locked vault is unknown
-    expect(stepState('network', known(change, { kept: undefined }))).toBe('done');
+    expect(stepState('network', stateWith(change, { kept: undefined }))).toBe('done');
   });
 
-  test('the key of the company’s CA is not needed after the cluster is finished', () => {
-    const { summary } = known({});
-    expect(stepState('network', known({ parent }, { summary: { ...summary, stands: true } }))).toBe('done');
+  test('the key of the company’s CA is not needed once the cluster is deployed', () => {
+    const { summary } = stateWith({});
+    expect(stepState('network', stateWith({ parent }, { summary: { ...summary, stands: true } }))).toBe('done');
   });
 });
 
 test('a paused run is distinguished from one in progress', () => {
   const run = { id: 'r', startedAt: 0, paused: true };
-  expect(stepState('deploy', known({}, { summary: { ...known({}).summary, stage: 'running', run } }))).toBe('paused');
+  expect(stepState('deploy', stateWith({}, { summary: { ...stateWith({}).summary, stage: 'running', run } }))).toBe('paused');
 });
 
-test('the state of a run is unknown after the engine was lost', () => {
-  const running = { summary: { ...known({}).summary, stage: 'running' as const } };
-  expect(stepState('deploy', known({}, running))).toBe('busy');
-  expect(stepState('deploy', known({}, { ...running, lost: true }))).toBe('unknown');
+test('the state of a run is unknown after the engine disconnects', () => {
+  const running = { summary: { ...stateWith({}).summary, stage: 'running' as const } };
+  expect(stepState('deploy', stateWith({}, running))).toBe('busy');
+  expect(stepState('deploy', stateWith({}, { ...running, lost: true }))).toBe('unknown');
 });
 
-test('a cluster from a hand-over has no run, but its steps are done', () => {
-  const { summary } = known({});
+test('a cluster received in a handover has no run, but its wizard steps are done', () => {
+  const { summary } = stateWith({});
   const nodes = [{ ...emptyNode('a'), name: 'm1', address: '10.0.0.11' }];
-  const copy = known({ nodes }, { summary: { ...summary, stage: 'finished', stands: true } });
+  const copy = stateWith({ nodes }, { summary: { ...summary, stage: 'finished', stands: true } });
   for (const step of ['nodes', 'network', 'checks', 'confirm', 'deploy'] as const)
     expect([step, stepState(step, copy)]).toEqual([step, 'done']);
   expect(stepState('package', copy)).toBe('todo');
 });
 
-test('a run that failed before it reached a host does not say that hosts were connected and checked', () => {
-  const { summary } = known({});
+test('a run that failed before reaching a host does not mark the nodes and checks steps as done', () => {
+  const { summary } = stateWith({});
   const nodes = [{ ...emptyNode('a'), name: 'm1', address: '10.0.0.11' }];
-  const failed = known(
+  const failed = stateWith(
     { nodes },
     { summary: { ...summary, stage: 'failed', run: { id: 'r', startedAt: 0, outcome: 'failed' } } },
   );
   expect([stepState('nodes', failed), stepState('checks', failed)]).toEqual(['todo', 'todo']);
 });
 
-test('a step with valid defaults is not ticked before it was opened', () => {
-  expect(stepState('network', known({}, { visited: new Set() }))).toBe('todo');
-  expect(stepState('network', known({}, { visited: new Set(['network']) }))).toBe('done');
+test('a step with valid defaults is not marked done until it has been opened', () => {
+  expect(stepState('network', stateWith({}, { visited: new Set() }))).toBe('todo');
+  expect(stepState('network', stateWith({}, { visited: new Set(['network']) }))).toBe('done');
 });

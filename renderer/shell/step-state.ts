@@ -5,9 +5,8 @@ import { lackingForNetwork } from '../../shared/spec/draft/secret-names.ts';
 import { isOfNetwork } from '../features/network/of-network.ts';
 import type { StepName } from '../router/route.ts';
 import { acceptedIn } from '../store/accepted.ts';
-import type { ClusterState, Verified } from '../store/cluster.ts';
+import { wasBegun, type ClusterState, type Verified } from '../store/cluster.ts';
 import { findingsOf, specFrom } from '../store/use-spec.ts';
-import { wasBegun } from '../store/was-begun.ts';
 
 /** The state of a step in the sidebar. */
 export type StepState = 'todo' | 'busy' | 'paused' | 'unknown' | 'attention' | 'done';
@@ -17,29 +16,29 @@ export type Known = Pick<
   'summary' | 'record' | 'draft' | 'kept' | 'bundle' | 'hosts' | 'surveying' | 'lost' | 'refused' | 'visited'
 >;
 
-/** The state of a step, from what the window knows of the cluster. */
-export function stepState(step: StepName, known: Known): StepState {
-  const state = foundState(step, known);
-  // valid defaults are no decision: they are done once somebody has seen them
-  const isUnseen = (step === 'network' || step === 'checks') && !known.visited.has(step) && !wasBegun(known.summary);
-  return state === 'done' && isUnseen ? 'todo' : state;
+/** Derives a wizard step's state from the cluster store. */
+export function stepState(step: StepName, cluster: Known): StepState {
+  const state = deriveState(step, cluster);
+  // valid defaults only count as done once the user has seen them
+  const isUnvisited = (step === 'network' || step === 'checks') && !cluster.visited.has(step) && !wasBegun(cluster.summary);
+  return state === 'done' && isUnvisited ? 'todo' : state;
 }
 
-function foundState(step: StepName, known: Known): StepState {
+function deriveState(step: StepName, cluster: Known): StepState {
   switch (step) {
     case 'package':
-      return bundleState(known);
+      return bundleState(cluster);
     case 'nodes':
     case 'survey':
-      return nodesState(known);
+      return nodesState(cluster);
     case 'network':
-      return networkState(known);
+      return networkState(cluster);
     case 'checks':
-      return checksState(known);
+      return checksState(cluster);
     case 'confirm':
-      return confirmState(known);
+      return confirmState(cluster);
     case 'deploy':
-      return runState(known);
+      return runState(cluster);
     case 'hand-over':
       return 'todo';
   }
@@ -52,8 +51,8 @@ function confirmState({ refused, summary: { stage } }: Known): StepState {
 
 const verification: Readonly<Record<Verified['state'], StepState>> = { 'going-on': 'busy', sound: 'done', failed: 'attention' };
 
-function bundleState(known: Known): StepState {
-  const { bundle } = known;
+function bundleState(cluster: Known): StepState {
+  const { bundle } = cluster;
   switch (bundle.state) {
     case 'none':
       return 'todo';
@@ -62,13 +61,14 @@ function bundleState(known: Known): StepState {
     case 'failed':
       return 'attention';
     case 'open':
-      if (unacceptedBlockers(bundle.distrusted.map(signatureFinding), acceptedIn(known)).length > 0) return 'attention';
+      if (unacceptedBlockers(bundle.distrusted.map(signatureFinding), acceptedIn(cluster)).length > 0) return 'attention';
       return verification[bundle.verified.state];
   }
 }
 
 /** Whether a deployment has reached and checked the hosts, or does so now. One that failed may not have. */
-const wasChecked = ({ stands, stage }: Known['summary']): boolean => stands || stage === 'running' || stage === 'interrupted';
+const wasChecked = ({ stands: isDeployed, stage }: Known['summary']): boolean =>
+  isDeployed || stage === 'running' || stage === 'interrupted';
 
 function nodesState({ draft, hosts, surveying, summary }: Known): StepState {
   if (draft.nodes.length === 0) return 'todo';
@@ -79,20 +79,20 @@ function nodesState({ draft, hosts, surveying, summary }: Known): StepState {
   return states.length >= draft.nodes.length ? 'done' : 'todo';
 }
 
-function networkState({ draft, kept, summary }: Known): StepState {
+function networkState({ draft, kept: storedSecrets, summary }: Known): StepState {
   if (endpointAddress(draft) === '') return 'todo';
-  const made = specFrom(draft);
-  const places = 'problems' in made ? made.problems.flatMap((wrong) => wrong.places) : [];
-  return places.some(isOfNetwork) || lackingForNetwork(draft, kept, summary.stands).length > 0 ? 'attention' : 'done';
+  const draftSpec = specFrom(draft);
+  const places = 'problems' in draftSpec ? draftSpec.problems.flatMap((problem) => problem.places) : [];
+  return places.some(isOfNetwork) || lackingForNetwork(draft, storedSecrets, summary.stands).length > 0 ? 'attention' : 'done';
 }
 
-function checksState(known: Known): StepState {
-  if (wasChecked(known.summary) && known.hosts.size === 0) return 'done';
-  const made = specFrom(known.draft);
-  if (!('spec' in made) || known.hosts.size === 0 || known.surveying) return 'todo';
-  const { findings, lacking } = findingsOf(made.spec, known);
-  if (unacceptedBlockers(findings, acceptedIn(known)).length > 0) return 'attention';
-  return lacking.length === 0 ? 'done' : 'todo';
+function checksState(cluster: Known): StepState {
+  if (wasChecked(cluster.summary) && cluster.hosts.size === 0) return 'done';
+  const draftSpec = specFrom(cluster.draft);
+  if (!('spec' in draftSpec) || cluster.hosts.size === 0 || cluster.surveying) return 'todo';
+  const { findings, lacking: missingHosts } = findingsOf(draftSpec.spec, cluster);
+  if (unacceptedBlockers(findings, acceptedIn(cluster)).length > 0) return 'attention';
+  return missingHosts.length === 0 ? 'done' : 'todo';
 }
 
 export function runState({ summary, lost }: Pick<Known, 'summary' | 'lost'>): StepState {

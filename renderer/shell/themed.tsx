@@ -6,14 +6,14 @@ import { theme } from '../theme/theme.ts';
 
 /** The operator's language and theme, for everything below. */
 export function Themed({ children }: { readonly children: ReactNode }) {
-  const { language, theme: chosen } = usePreferences();
+  const { language, theme: colorScheme } = usePreferences();
   useEffect(() => {
     document.documentElement.lang = language === 'zh' ? 'zh-CN' : 'en';
   }, [language]);
   return (
     <MantineProvider
       theme={theme}
-      forceColorScheme={chosen}
+      forceColorScheme={colorScheme}
       withCssVariables={false}
       withGlobalClasses={false}
       withStaticClasses={false}

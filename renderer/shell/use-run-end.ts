@@ -6,16 +6,15 @@ import { useLanguage } from '../locales/language.tsx';
 import { useCluster, useClusterStore } from '../store/use-cluster.tsx';
 
 /**
- * Follows the run in progress on every screen of a cluster: how far it is, whether it is paused, and the cluster's state when it
- * ends.
- * @param followed whether the present screen already follows the run
+ * Follows the run in progress on every screen of a cluster: tracks its progress and pauses, and reloads the cluster when it ends.
+ * @param isFollowedByScreen whether the current screen already follows the run
  */
-export function useRunEnd(followed: boolean): void {
+export function useRunEnd(isFollowedByScreen: boolean): void {
   const store = useClusterStore();
   const { dir, name, run, stage } = useCluster((state) => state.summary);
-  const id = stage === 'running' && !followed ? (run?.id ?? '') : '';
+  const id = stage === 'running' && !isFollowedByScreen ? (run?.id ?? '') : '';
   const steps = useRef({ done: 0, total: 0, failed: false });
-  const streaming = useStream(
+  const stream = useStream(
     id,
     (engine, signal) => engine['runs.follow']({ dir, run: id }, signal),
     (item) => {
@@ -33,28 +32,28 @@ export function useRunEnd(followed: boolean): void {
   );
   useEffect(() => (id === '' ? undefined : () => showInTab(undefined)), [id]);
   useEffect(() => {
-    // not needed if the cluster was closed or the engine is lost
-    if (streaming.state === 'ended')
+    // errors are ignored: the cluster was closed, or the engine is disconnected
+    if (stream.state === 'ended')
       store
         .getState()
         .catchUp()
         .catch(() => undefined);
-    if (isLost(streaming)) store.getState().lose();
-  }, [streaming, store]);
+    if (isLost(stream)) store.getState().lose();
+  }, [stream, store]);
   useEndNotice();
 }
 
 /**
- * Says that a run has ended if nobody sees the page: in the tab until somebody does, and as a notification of the system if that is
- * allowed.
+ * Announces the end of a run while the page is hidden: in the tab until it is visible again, and as a desktop notification if
+ * permitted.
  */
 function useEndNotice(): void {
   const language = useLanguage();
   const { name, run, stage } = useCluster((state) => state.summary);
-  const before = useRef(stage);
+  const previousStage = useRef(stage);
   useEffect(() => {
-    const hasEnded = before.current === 'running' && stage !== 'running';
-    before.current = stage;
+    const hasEnded = previousStage.current === 'running' && stage !== 'running';
+    previousStage.current = stage;
     const outcome = run?.outcome;
     if (!hasEnded || !document.hidden || outcome === undefined || outcome === 'cancelled') return undefined;
     const title = runTitles(run ?? {}, language)[outcome];
@@ -62,16 +61,16 @@ function useEndNotice(): void {
       const notice = new Notification(`${name}: ${title}`, { tag: run?.id ?? name });
       notice.onclick = () => window.focus();
     }
-    // what showed the progress takes it away first
-    const later = setTimeout(() =>
+    // deferred, because the progress display first clears the tab
+    const timer = setTimeout(() =>
       showInTab({ text: `${title} · ${name}`, share: 1, tone: outcome === 'success' ? 'good' : 'bad' }),
     );
-    const seen = () => showInTab(undefined);
-    document.addEventListener('visibilitychange', seen, { once: true });
+    const clearTab = () => showInTab(undefined);
+    document.addEventListener('visibilitychange', clearTab, { once: true });
     return () => {
-      clearTimeout(later);
-      document.removeEventListener('visibilitychange', seen);
-      seen();
+      clearTimeout(timer);
+      document.removeEventListener('visibilitychange', clearTab);
+      clearTab();
     };
   }, [stage]);
 }

@@ -10,16 +10,16 @@ import { useCluster, useClusterStore } from '../store/use-cluster.tsx';
  * screen.
  */
 export function VaultLocked({ dir, screen }: { readonly dir: string; readonly screen: string }) {
-  const words = useWords(shell);
-  const [state, again] = useCall(`${dir} ${screen}`, (engine, signal) => engine['vault.state']({ dir }, signal));
+  const messages = useWords(shell);
+  const [state, refetch] = useCall(`${dir} ${screen}`, (engine, signal) => engine['vault.state']({ dir }, signal));
   const store = useClusterStore();
   // the names of the secrets are known once somebody has unlocked the vault elsewhere on the page
-  const kept = useCluster((state) => state.kept);
+  const storedSecrets = useCluster((state) => state.kept);
   useEffect(() => {
-    if (kept !== undefined) again();
-  }, [kept, again]);
-  const unlocked = () => {
-    again();
+    if (storedSecrets !== undefined) refetch();
+  }, [storedSecrets, refetch]);
+  const handleUnlocked = () => {
+    refetch();
     store
       .getState()
       .askKept()
@@ -28,8 +28,8 @@ export function VaultLocked({ dir, screen }: { readonly dir: string; readonly sc
   if (state.state !== 'answered' || state.answer !== 'locked') return null;
   return (
     <div className="banner warn vault-locked" role="status">
-      <strong>{words.vaultLocked}</strong>
-      <UnlockButton dir={dir} unlocked={unlocked} isNext />
+      <strong>{messages.vaultLocked}</strong>
+      <UnlockButton dir={dir} unlocked={handleUnlocked} isNext />
     </div>
   );
 }

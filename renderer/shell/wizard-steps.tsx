@@ -5,7 +5,7 @@ import { deploymentSteps, hashOf, surveySteps, type ScreenName, type StepName } 
 import { useCluster } from '../store/use-cluster.tsx';
 import { type Known, stepState, type StepState } from './step-state.ts';
 
-const marks: Readonly<Record<StepState, string | undefined>> = {
+const icons: Readonly<Record<StepState, string | undefined>> = {
   todo: undefined,
   done: '✓',
   attention: '!',
@@ -17,15 +17,24 @@ const marks: Readonly<Record<StepState, string | undefined>> = {
 /** The steps of a deployment or a survey with their states. All of them can be opened at any time. */
 export function WizardSteps({ dir, current }: { readonly dir: string; readonly current: ScreenName | undefined }) {
   // with hundreds of nodes, running all checks would delay typing
-  const { summary, record, draft, kept, bundle, hosts, surveying, lost, refused, visited } = useDeferredValue(
-    useCluster((state) => state),
-  );
-  const known = { summary, record, draft, kept, bundle, hosts, surveying, lost, refused, visited };
+  const {
+    summary,
+    record,
+    draft,
+    kept: storedSecrets,
+    bundle,
+    hosts,
+    surveying,
+    lost,
+    refused,
+    visited,
+  } = useDeferredValue(useCluster((state) => state));
+  const cluster: Known = { summary, record, draft, kept: storedSecrets, bundle, hosts, surveying, lost, refused, visited };
   const names: readonly StepName[] = draft.purpose === 'survey' ? surveySteps : deploymentSteps;
   return (
     <ol>
       {names.map((step, index) => (
-        <Step key={step} {...known} dir={dir} step={step} number={index + 1} isCurrent={step === current} />
+        <Step key={step} {...cluster} dir={dir} step={step} number={index + 1} isCurrent={step === current} />
       ))}
     </ol>
   );
@@ -38,20 +47,20 @@ interface StepProps extends Known {
   readonly isCurrent: boolean;
 }
 
-/** Each computes its own state, so that React can draw a frame between the validation of the spec and the checks. */
-const Step = memo(function Step({ dir, step, number, isCurrent, ...known }: StepProps) {
-  const words = useWords(shell);
-  const state = stepState(step, known);
-  const says = words.stepState[state];
+/** Each step computes its own state, so that React can render a frame between validating the spec and running the checks. */
+const Step = memo(function Step({ dir, step, number, isCurrent, ...cluster }: StepProps) {
+  const messages = useWords(shell);
+  const state = stepState(step, cluster);
+  const stateLabel = messages.stepState[state];
   return (
     <li>
       <a href={hashOf({ page: 'cluster', dir, step })} aria-current={isCurrent ? 'step' : undefined} data-state={state}>
         <span className="mark" aria-hidden>
-          {marks[state] ?? number}
+          {icons[state] ?? number}
         </span>
         <span>
-          {words.steps[step]}
-          {says !== '' && <small>{says}</small>}
+          {messages.steps[step]}
+          {stateLabel !== '' && <small>{stateLabel}</small>}
         </span>
       </a>
     </li>

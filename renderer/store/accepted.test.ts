@@ -5,10 +5,10 @@ import { acceptedIn } from './accepted.ts';
 import type { OpenedBundle } from './cluster.ts';
 
 test('acceptances are valid only for the bundle that they were given for', () => {
-  const [ours, other] = [`sha256:${'a'.repeat(64)}`, `sha256:${'b'.repeat(64)}`] as const;
-  const given = { check: 'system', code: 'check.firewall', host: 'm1', by: 'Li', reason: 'checked', manifest: ours };
-  const earlier = { check: 'system', code: 'check.firewall', host: 'm2', by: 'Li', reason: 'checked' };
-  const draft = { ...emptyDraft('demo'), accepted: [given, earlier] };
+  const [digestA, digestB] = [`sha256:${'a'.repeat(64)}`, `sha256:${'b'.repeat(64)}`] as const;
+  const acceptance = { check: 'system', code: 'check.firewall', host: 'm1', by: 'Li', reason: 'checked', manifest: digestA };
+  const withoutDigest = { check: 'system', code: 'check.firewall', host: 'm2', by: 'Li', reason: 'checked' };
+  const draft = { ...emptyDraft('demo'), accepted: [acceptance, withoutDigest] };
   const manifest: BundleManifest = { schema: 'barque-bundle/v1', kubernetes: '1.34.4', parts: [] };
   const open = (digest: string): OpenedBundle => ({
     state: 'open',
@@ -17,7 +17,7 @@ test('acceptances are valid only for the bundle that they were given for', () =>
     distrusted: [],
     verified: { state: 'sound' },
   });
-  expect(acceptedIn({ draft, bundle: open(ours) })).toEqual([given]);
-  expect(acceptedIn({ draft, bundle: open(other) })).toEqual([]);
+  expect(acceptedIn({ draft, bundle: open(digestA) })).toEqual([acceptance]);
+  expect(acceptedIn({ draft, bundle: open(digestB) })).toEqual([]);
   expect(acceptedIn({ draft, bundle: { state: 'none' } })).toEqual([]);
 });

@@ -6,13 +6,13 @@ import { exampleSpec } from '../../shared/spec/example.ts';
 import { parseSpec } from '../../shared/spec/parse.ts';
 import { createClusterStore } from './cluster.ts';
 
-const trust = (host: string, fingerprint: string): Question => ({
+const trustQuestion = (host: string, fingerprint: string): Question => ({
   id: `${host} ${fingerprint}`,
   host,
   ask: { kind: 'trust', address: '10.0.0.11', fingerprint },
 });
 
-async function* nothing(): AsyncGenerator<never> {}
+async function* emptyStream(): AsyncGenerator<never> {}
 
 const summary = {
   dir: '/srv/barque/demo',
@@ -25,98 +25,102 @@ const summary = {
 };
 
 /** An engine that stores a draft and records questions about host keys. It can open no bundle, and no host answers. */
-function engineOf(asked: string[] = []) {
-  const kept = { draft: emptyDraft('demo') };
+function createMockEngine(calls: string[] = []) {
+  const stored = { draft: emptyDraft('demo') };
   return {
-    kept,
+    stored,
     'clusters.open': () => Promise.resolve(summary),
     'clusters.record': () => Promise.resolve({}),
     'clusters.pending': () => Promise.resolve({ changes: [], isInvalid: false, permanent: [] }),
-    'clusters.draft': () => Promise.resolve(kept.draft),
+    'clusters.draft': () => Promise.resolve(stored.draft),
     'clusters.saveDraft': ({ draft }: { draft: Draft }) => {
-      kept.draft = draft;
+      stored.draft = draft;
       return Promise.resolve({});
     },
     'secrets.names': () => Promise.resolve(['ssh.password']),
     'bundles.open': () => Promise.reject(new Error('no package')),
     'bundles.signatureProblems': () => Promise.resolve([]),
-    'bundles.verify': nothing,
-    'hosts.survey': nothing,
+    'bundles.verify': emptyStream,
+    'hosts.survey': emptyStream,
     'hosts.forgetKey': ({ address, port }: { address: string; port: number }) => {
-      asked.push(`forget ${address}:${port}`);
+      calls.push(`forget ${address}:${port}`);
       return Promise.resolve({});
     },
     'questions.answer': ({ id, answers }: { id: string; answers: string[] | null }) => {
-      asked.push(`${id}: ${String(answers)}`);
+      calls.push(`${id}: ${String(answers)}`);
       return Promise.resolve({});
     },
   };
 }
-const storeOn = (engine: ReturnType<typeof engineOf>) =>
-  createClusterStore(engine, summary, engine.kept.draft, new AbortController().signal);
-const at = (address: string) => (draft: Draft) => ({ ...draft, endpoint: { ...draft.endpoint, address } });
+const createStoreFor = (engine: ReturnType<typeof createMockEngine>) =>
+  createClusterStore(engine, summary, engine.stored.draft, new AbortController().signal);
+const withEndpoint = (address: string) => (draft: Draft) => ({ ...draft, endpoint: { ...draft.endpoint, address } });
 
-it('does not ask again about a key that was compared and accepted, but about every other one', async () => {
-  const asked: string[] = [];
-  const store = storeOn(engineOf(asked));
+it('does not prompt again for a host key that was compared and accepted, but does for any other key', async () => {
+  const calls: string[] = [];
+  const store = createStoreFor(createMockEngine(calls));
   await store.getState().acceptKey({ host: 'm1', address: '10.0.0.11', port: 22, found: 'SHA256:new' });
-  for (const question of [trust('m1', 'SHA256:new'), trust('m1', 'SHA256:other'), trust('m2', 'SHA256:new')])
+  for (const question of [
+    trustQuestion('m1', 'SHA256:new'),
+    trustQuestion('m1', 'SHA256:other'),
+    trustQuestion('m2', 'SHA256:new'),
+  ])
     store.getState().ask(question);
-  await expect.poll(() => asked).toEqual(['forget 10.0.0.11:22', 'm1 SHA256:new: yes']);
+  await expect.poll(() => calls).toEqual(['forget 10.0.0.11:22', 'm1 SHA256:new: yes']);
   expect(store.getState().questions.map(({ id }) => id)).toEqual(['m1 SHA256:other', 'm2 SHA256:new']);
 });
 
-it('asks once about a key that was accepted, and again about one that was declined', async () => {
-  const store = storeOn(engineOf());
-  const questions = [trust('m1', 'SHA256:a'), trust('m2', 'SHA256:b')] as const;
+it('prompts once for an accepted host key, and again for a declined one', async () => {
+  const store = createStoreFor(createMockEngine());
+  const questions = [trustQuestion('m1', 'SHA256:a'), trustQuestion('m2', 'SHA256:b')] as const;
   await store.getState().answer(questions[0], []);
   await store.getState().answer(questions[1], null);
   for (const question of questions) store.getState().ask(question);
   expect(store.getState().questions.map(({ host }) => host)).toEqual(['m2']);
 });
 
-it('accepts changes from another window, and loses none of them with the next edit', async () => {
-  const engine = engineOf();
-  const [one, other] = [storeOn(engine), storeOn(engine)];
-  one.getState().edit(at('10.0.0.5'));
-  await one.getState().flush();
-  await other.getState().catchUp();
-  other.getState().edit((draft) => ({ ...draft, network: { ...draft.network, dnsDomain: 'site.local' } }));
-  await other.getState().flush();
-  expect(engine.kept.draft).toMatchObject({ endpoint: { address: '10.0.0.5' }, network: { dnsDomain: 'site.local' } });
+it('picks up changes from another window, and the next edit preserves them', async () => {
+  const engine = createMockEngine();
+  const [first, second] = [createStoreFor(engine), createStoreFor(engine)];
+  first.getState().edit(withEndpoint('10.0.0.5'));
+  await first.getState().flush();
+  await second.getState().catchUp();
+  second.getState().edit((draft) => ({ ...draft, network: { ...draft.network, dnsDomain: 'site.local' } }));
+  await second.getState().flush();
+  expect(engine.stored.draft).toMatchObject({ endpoint: { address: '10.0.0.5' }, network: { dnsDomain: 'site.local' } });
 });
 
 it('keeps its own unsaved changes, and the facts of hosts that were not edited', async () => {
-  const engine = engineOf();
-  const store = storeOn(engine);
-  engine.kept.draft = at('10.0.0.6')(engine.kept.draft);
-  store.getState().edit(at('10.0.0.5'));
+  const engine = createMockEngine();
+  const store = createStoreFor(engine);
+  engine.stored.draft = withEndpoint('10.0.0.6')(engine.stored.draft);
+  store.getState().edit(withEndpoint('10.0.0.5'));
   await store.getState().catchUp();
   expect(store.getState().draft.endpoint.address).toBe('10.0.0.5');
   await store.getState().flush();
   store.setState({ hosts: new Map([['m1', { state: 'connecting' }]]) });
-  engine.kept.draft = at('10.0.0.7')(engine.kept.draft);
+  engine.stored.draft = withEndpoint('10.0.0.7')(engine.stored.draft);
   await store.getState().catchUp();
   expect(store.getState()).toMatchObject({ draft: { endpoint: { address: '10.0.0.7' } } });
   expect(store.getState().hosts.size).toBe(1);
 });
 
 function recordWith(...names: readonly string[]): ClusterRecord {
-  const read = parseSpec(exampleSpec('three-in-one'));
-  if ('problems' in read) throw new Error('the example is valid');
+  const parsed = parseSpec(exampleSpec('three-in-one'));
+  if ('problems' in parsed) throw new Error('the example is valid');
   const storage = { etcd: '/e', containerd: '/c', kubelet: '/k', logs: '/l' };
   const nodes = names.map((name) => ({ name, hostname: name, nodeAddress: '10.0.0.11', master: true, storage, joined: true }));
-  return { schema: 'barque-cluster-record/v1', stage: 'standing', founder: 'm1', nodes, spec: read.spec };
+  return { schema: 'barque-cluster-record/v1', stage: 'standing', founder: 'm1', nodes, spec: parsed.spec };
 }
 
 it('forgets the facts of hosts when a node has joined, and not otherwise', async () => {
   let record = recordWith('m1');
   const engine = {
-    ...engineOf(),
+    ...createMockEngine(),
     'clusters.open': () => Promise.resolve({ ...summary, stands: true }),
     'clusters.record': () => Promise.resolve({ record }),
   };
-  const store = createClusterStore(engine, summary, engine.kept.draft, new AbortController().signal);
+  const store = createClusterStore(engine, summary, engine.stored.draft, new AbortController().signal);
   await store.getState().refresh();
   store.setState({ hosts: new Map([['m1', { state: 'connecting' }]]) });
   await store.getState().refresh();

@@ -23,7 +23,7 @@ export type OpenedBundle =
       readonly state: 'open';
       readonly manifest: BundleManifest;
       readonly digest: string;
-      /** Why its signature is not enough; empty if it is. */
+      /** Why its signature is not trusted; empty if it is. */
       readonly distrusted: readonly Problem[];
       readonly verified: Verified;
     };
@@ -37,7 +37,7 @@ export interface ChangedKey {
   readonly host: string;
   readonly address: string;
   readonly port: number;
-  /** The fingerprint of its present key. */
+  /** The fingerprint of its current key. */
   readonly found: string;
 }
 
@@ -53,7 +53,7 @@ export type Flow =
   // whether an unfinished renewal is resumed; its certificates cannot be chosen again
   | { readonly operation: 'renew'; readonly goesOn: boolean };
 
-/** Everything that the window knows of the open cluster. */
+/** The UI's state of the open cluster. */
 export interface ClusterState {
   readonly summary: ClusterSummary;
   /** The nodes and settings as they were deployed; undefined before that. */
@@ -62,7 +62,7 @@ export interface ClusterState {
   /** The names of the secrets in the vault; undefined until they are known. */
   readonly kept: ReadonlySet<string> | undefined;
   readonly saving: Saving;
-  /** What the saved draft asks for, as the engine says; undefined until it is known. */
+  /** The saved draft's pending changes, as computed by the engine; undefined until loaded. */
   readonly pending: Output<'clusters.pending'> | undefined;
   readonly flow: Flow | undefined;
   /** The screens that were shown since the cluster was opened. */
@@ -75,14 +75,14 @@ export interface ClusterState {
   readonly surveyProblems: readonly Problem[];
   /** Whether the connection to the engine was lost while the run was followed; this page will not get it back. */
   readonly lost: boolean;
-  /** Whether the latest plan was refused, and nothing was changed or looked at again since. */
+  /** Whether the latest plan was refused, with no edit or survey since. */
   readonly refused: boolean;
   /** Open questions to the operator, shown on every screen. */
   readonly questions: readonly Question[];
 
-  /** Requests the names of the secrets in the vault again. */
+  /** Reloads the names of the secrets in the vault. */
   readonly askKept: () => Promise<void>;
-  /** Saves the draft, and requests what it asks for. */
+  /** Saves the draft, and reloads its pending changes. */
   readonly askPending: () => Promise<void>;
   /** Opens the dialog of an operation, or closes it. */
   readonly begin: (flow: Flow | undefined) => void;
@@ -107,30 +107,30 @@ export interface ClusterState {
   readonly answer: (question: Question, answers: readonly string[] | null) => Promise<void>;
   /** Replaces a host's known key after the operator has compared the new one, without asking again. */
   readonly acceptKey: (changed: ChangedKey) => Promise<void>;
-  /** Whether a plan was refused just now. */
+  /** Records whether the latest plan was refused. */
   readonly tellRefused: (refused: boolean) => void;
-  /** Whether the latest run is paused. */
+  /** Records whether the latest run is paused. */
   readonly tellPaused: (paused: boolean) => void;
   /** To be called when the connection to the engine is lost. */
   readonly lose: () => void;
   /** Requests the state of the cluster again. */
   readonly refresh: () => Promise<void>;
-  /** Uses what has changed without this window: the cluster's state, and the draft unless there are unsaved changes here. */
+  /** Picks up changes made outside this window: the cluster's state, and the draft unless it has unsaved edits here. */
   readonly catchUp: () => Promise<void>;
 }
 
 export type ClusterStore = StoreApi<ClusterState>;
 
-/** Opens a cluster's workspace. Everything ends with `signal`, except saving the latest changes. */
+/** Opens a cluster's workspace. `signal` aborts everything except saving the latest changes. */
 export async function openCluster(engine: Engine, dir: string, signal: AbortSignal): Promise<ClusterStore> {
   const summary = await engine['clusters.open']({ dir }, signal);
   const draft = await engine['clusters.draft']({ dir }, signal);
   const store = createClusterStore(engine, summary, draft, signal);
-  store.setState({ record: await recordIn(engine, summary, signal) });
+  store.setState({ record: await loadRecord(engine, summary, signal) });
   if (draft.purpose === 'survey')
     await engine['hosts.seen']({ dir }, signal).then(
-      (seen) => store.setState({ hosts: rememberedHosts(draft.nodes, seen) }),
-      (thrown: unknown) => store.setState({ surveyProblems: problemsOf(thrown) }),
+      (surveyedBefore) => store.setState({ hosts: rememberedHosts(draft.nodes, surveyedBefore) }),
+      (error: unknown) => store.setState({ surveyProblems: problemsOf(error) }),
     );
   if (summary.stands) await store.getState().askPending();
   if (draft.bundle !== '') store.getState().choosePackage(draft.bundle);
@@ -143,7 +143,7 @@ export async function openCluster(engine: Engine, dir: string, signal: AbortSign
 }
 
 /** The requests that the store sends to the engine. */
-type Asked = Pick<
+type StoreEngine = Pick<
   Engine,
   | 'clusters.open'
   | 'clusters.record'
@@ -159,72 +159,86 @@ type Asked = Pick<
   | 'questions.answer'
 >;
 
-/** The record of a cluster that stands. If it cannot be read, the plan says why. */
-const recordIn = async (engine: Asked, { dir, stands }: ClusterSummary, signal: AbortSignal) =>
-  stands ? (await engine['clusters.record']({ dir }, signal).catch(() => undefined))?.record : undefined;
+/** Loads the record of a deployed cluster. If it cannot be read, planning reports why. */
+const loadRecord = async (engine: StoreEngine, { dir, stands: isDeployed }: ClusterSummary, signal: AbortSignal) =>
+  isDeployed ? (await engine['clusters.record']({ dir }, signal).catch(() => undefined))?.record : undefined;
 
-const joinedIn = (record: ClusterRecord | undefined): string =>
+const joinedNodesKey = (record: ClusterRecord | undefined): string =>
   record?.nodes.flatMap(({ name, joined }) => (joined ? name : [])).join() ?? '';
 
-/** How long the news of a survey are collected before they are shown, in ms: there are three from each host. */
-const surveyMs = 100;
+/** How long survey events are batched before rendering, in ms: each host sends three. */
+const surveyBatchMs = 100;
 
-/** A draft as text that does not depend on the order of its keys. */
-const textOf = (of: Draft): string => JSON.stringify(draftSchema.parse(of));
-/** The parts of a draft that say which hosts are reached, and how. */
-const waysOf = (of: Draft): string => {
-  const { nodes, access, bastion } = draftSchema.parse(of);
+/** Serialises a draft independently of its key order. */
+const serialiseDraft = (draft: Draft): string => JSON.stringify(draftSchema.parse(draft));
+/** Serialises the parts of a draft that determine which hosts are connected, and how. */
+const serialiseConnections = (draft: Draft): string => {
+  const { nodes, access, bastion } = draftSchema.parse(draft);
   return JSON.stringify({ nodes, access, bastion });
 };
 
 /** The store of a cluster with a known summary and draft. */
-export function createClusterStore(engine: Asked, summary: ClusterSummary, draft: Draft, signal: AbortSignal): ClusterStore {
+export function createClusterStore(
+  engine: StoreEngine,
+  summary: ClusterSummary,
+  draft: Draft,
+  signal: AbortSignal,
+): ClusterStore {
   const { dir, practice } = summary;
   // Saving continues after the cluster is closed, so that no change is lost.
   const save = (to: Draft) =>
     engine['clusters.saveDraft']({ dir, draft: to }, new AbortController().signal).then(() => undefined);
-  const compared = new Set<string>();
-  /** Answers are sent one after the other: the keys of 500 hosts are more requests than may be open at once. */
-  let answering: Promise<unknown> = Promise.resolve();
-  let opening = new AbortController();
-  let surveying = new AbortController();
-  /** The hosts whose address or login was changed during the present survey: its answers about them are out of date. */
-  let edited = new Set<string>();
+  const acceptedKeys = new Set<string>();
+  /** Answers are sent one at a time: the keys of 500 hosts would exceed the limit on concurrent requests. */
+  let answerQueue: Promise<unknown> = Promise.resolve();
+  let bundleController = new AbortController();
+  let surveyController = new AbortController();
+  /** The hosts whose address or login was changed during the current survey: its answers about them are out of date. */
+  let editedHosts = new Set<string>();
   return createStore<ClusterState>((set, get) => {
-    let asked = 0;
-    const askPending = async (): Promise<void> => {
-      const mine = ++asked;
-      // if the workspace cannot be read, the plan says why
+    let lastRequestId = 0;
+    const loadPendingChanges = async (): Promise<void> => {
+      const requestId = ++lastRequestId;
+      // if the workspace cannot be read, planning reports why
       const pending = await engine['clusters.pending']({ dir }, signal).catch(() => undefined);
-      if (mine === asked && !signal.aborted) set({ pending });
+      if (requestId === lastRequestId && !signal.aborted) set({ pending });
     };
     const saver = new Saver<Draft>(save, (saving) => {
       set({ saving });
-      if (saving.state === 'saved' && get().summary.stands) void askPending();
+      if (saving.state === 'saved' && get().summary.stands) void loadPendingChanges();
     });
 
-    const amendBundle = (change: { verified: Verified } | { distrusted: readonly Problem[] }, until: AbortSignal) => {
+    const updateBundle = (change: { verified: Verified } | { distrusted: readonly Problem[] }, abortSignal: AbortSignal) => {
       const { bundle } = get();
-      if (!until.aborted && bundle.state === 'open') set({ bundle: { ...bundle, ...change } });
+      if (!abortSignal.aborted && bundle.state === 'open') set({ bundle: { ...bundle, ...change } });
     };
 
-    const openBundle = async (path: string, until: AbortSignal): Promise<void> => {
-      const { manifest, digest } = await engine['bundles.open']({ path }, until);
-      const distrusted = await engine['bundles.signatureProblems']({ path, practice }, until);
-      if (until.aborted) return;
-      set({ bundle: { state: 'open', manifest, digest, distrusted, verified: { state: 'going-on', done: 0, total: 0 } } });
+    const openBundle = async (path: string, abortSignal: AbortSignal): Promise<void> => {
+      const { manifest, digest } = await engine['bundles.open']({ path }, abortSignal);
+      const signatureProblems = await engine['bundles.signatureProblems']({ path, practice }, abortSignal);
+      if (abortSignal.aborted) return;
+      set({
+        bundle: {
+          state: 'open',
+          manifest,
+          digest,
+          distrusted: signatureProblems,
+          verified: { state: 'going-on', done: 0, total: 0 },
+        },
+      });
       if (get().draft.kubernetes !== manifest.kubernetes)
-        get().edit((held) => {
-          const next = { ...held, kubernetes: manifest.kubernetes };
+        get().edit((previous) => {
+          const next = { ...previous, kubernetes: manifest.kubernetes };
           // a wrong bundle must not change a setting of a running cluster
           return get().summary.stands ? next : withoutImpossibleRenewal(next);
         });
-      const put = (verified: Verified) => amendBundle({ verified }, until);
+      const setVerified = (verified: Verified) => updateBundle({ verified }, abortSignal);
       try {
-        for await (const { done, total } of engine['bundles.verify']({ path }, until)) put({ state: 'going-on', done, total });
-        put({ state: 'sound' });
-      } catch (thrown) {
-        put({ state: 'failed', problems: problemsOf(thrown) });
+        for await (const { done, total } of engine['bundles.verify']({ path }, abortSignal))
+          setVerified({ state: 'going-on', done, total });
+        setVerified({ state: 'sound' });
+      } catch (error) {
+        setVerified({ state: 'failed', problems: problemsOf(error) });
       }
     };
 
@@ -250,101 +264,103 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
         if (!signal.aborted) set({ kept: new Set(names) });
       },
 
-      askPending: () => saver.flush().then(askPending),
+      askPending: () => saver.flush().then(loadPendingChanges),
       begin: (flow) => set({ flow }),
       visit: (screen) => set(({ visited }) => (visited.has(screen) ? {} : { visited: new Set([...visited, screen]) })),
 
       edit: (change) => {
-        set((held) => ({ draft: change(held.draft), refused: false }));
+        set((previous) => ({ draft: change(previous.draft), refused: false }));
         saver.put(get().draft);
       },
       flush: () => saver.flush(),
 
       choosePackage: (path) => {
-        opening.abort();
-        opening = new AbortController();
-        const until = AbortSignal.any([opening.signal, signal]);
-        if (get().draft.bundle !== path) get().edit((held) => ({ ...held, bundle: path }));
+        bundleController.abort();
+        bundleController = new AbortController();
+        const abortSignal = AbortSignal.any([bundleController.signal, signal]);
+        if (get().draft.bundle !== path) get().edit((previous) => ({ ...previous, bundle: path }));
         set({ bundle: path === '' ? { state: 'none' } : { state: 'opening' } });
         if (path === '') return;
-        openBundle(path, until).catch((thrown: unknown) => {
-          if (!until.aborted) set({ bundle: { state: 'failed', problems: problemsOf(thrown) } });
+        openBundle(path, abortSignal).catch((error: unknown) => {
+          if (!abortSignal.aborted) set({ bundle: { state: 'failed', problems: problemsOf(error) } });
         });
       },
 
       askSignature: async () => {
-        const until = AbortSignal.any([opening.signal, signal]);
-        const distrusted = await engine['bundles.signatureProblems']({ path: get().draft.bundle, practice }, until);
-        amendBundle({ distrusted }, until);
+        const abortSignal = AbortSignal.any([bundleController.signal, signal]);
+        const signatureProblems = await engine['bundles.signatureProblems']({ path: get().draft.bundle, practice }, abortSignal);
+        updateBundle({ distrusted: signatureProblems }, abortSignal);
         set({ refused: false });
       },
 
       survey: async (spec, hosts) => {
-        surveying.abort();
-        surveying = new AbortController();
-        edited = new Set();
-        const until = AbortSignal.any([surveying.signal, signal]);
-        const again = new Set(hosts);
-        set((held) => ({
+        surveyController.abort();
+        surveyController = new AbortController();
+        editedHosts = new Set();
+        const abortSignal = AbortSignal.any([surveyController.signal, signal]);
+        const reprobed = new Set(hosts);
+        set((previous) => ({
           surveying: true,
           refused: false,
           surveyProblems: [],
           questions: [],
-          hosts: new Map([...settledHosts(held.hosts)].filter(([name]) => hosts !== undefined && !again.has(name))),
+          hosts: new Map([...settledHosts(previous.hosts)].filter(([name]) => hosts !== undefined && !reprobed.has(name))),
         }));
-        const come: Surveyed[] = [];
-        const show = () => {
-          if (until.aborted) return;
-          const items = come.splice(0);
-          const valid = items.filter((item) => !edited.has(item.type === 'question' ? item.question.host : item.host));
-          set((held) => ({ hosts: surveyedHosts(held.hosts, valid) }));
+        const batch: Surveyed[] = [];
+        const flushBatch = () => {
+          if (abortSignal.aborted) return;
+          const items = batch.splice(0);
+          const valid = items.filter((item) => !editedHosts.has(item.type === 'question' ? item.question.host : item.host));
+          set((previous) => ({ hosts: surveyedHosts(previous.hosts, valid) }));
           for (const item of items) if (item.type === 'question') get().ask(item.question);
         };
         try {
           const input = { dir, spec, ...(hosts === undefined ? {} : { hosts: [...hosts] }) };
-          for await (const item of engine['hosts.survey'](input, until)) {
-            if (until.aborted) return;
-            if (come.push(item) === 1) setTimeout(show, surveyMs);
+          for await (const item of engine['hosts.survey'](input, abortSignal)) {
+            if (abortSignal.aborted) return;
+            if (batch.push(item) === 1) setTimeout(flushBatch, surveyBatchMs);
           }
-        } catch (thrown) {
-          if (!until.aborted) set({ surveyProblems: problemsOf(thrown) });
+        } catch (error) {
+          if (!abortSignal.aborted) set({ surveyProblems: problemsOf(error) });
         }
-        show();
-        if (!until.aborted) set((held) => ({ surveying: false, hosts: settledHosts(held.hosts) }));
+        flushBatch();
+        if (!abortSignal.aborted) set((previous) => ({ surveying: false, hosts: settledHosts(previous.hosts) }));
       },
 
       forgetHosts: (names) => {
-        for (const name of names) edited.add(name);
-        set((held) => ({ hosts: new Map([...held.hosts].filter(([name]) => !names.includes(name))) }));
+        for (const name of names) editedHosts.add(name);
+        set((previous) => ({ hosts: new Map([...previous.hosts].filter(([name]) => !names.includes(name))) }));
       },
 
-      forgetRegistry: () => set((held) => ({ hosts: unansweredHosts(held.hosts) })),
+      forgetRegistry: () => set((previous) => ({ hosts: unansweredHosts(previous.hosts) })),
 
       ask: (question) => {
-        if (question.ask.kind === 'trust' && compared.has(`${question.host} ${question.ask.fingerprint}`))
+        if (question.ask.kind === 'trust' && acceptedKeys.has(`${question.host} ${question.ask.fingerprint}`))
           get()
             .answer(question, ['yes'])
-            // one that is no longer open was decided without us
+            // a question that is no longer open was answered elsewhere
             .catch(() => undefined);
-        else set((held) => ({ questions: [...held.questions.filter((other) => other.id !== question.id), question] }));
+        else set((previous) => ({ questions: [...previous.questions.filter((other) => other.id !== question.id), question] }));
       },
       answer: async (question, answers) => {
-        // whoever asked may have ended meanwhile, and then the engine has not kept the key
-        if (question.ask.kind === 'trust' && answers !== null) compared.add(`${question.host} ${question.ask.fingerprint}`);
-        set((held) => ({ questions: held.questions.filter((other) => other.id !== question.id) }));
+        // the request that prompted may have ended meanwhile, in which case the engine has not stored the key
+        if (question.ask.kind === 'trust' && answers !== null) acceptedKeys.add(`${question.host} ${question.ask.fingerprint}`);
+        set((previous) => ({ questions: previous.questions.filter((other) => other.id !== question.id) }));
         const send = () =>
           engine['questions.answer']({ id: question.id, answers: answers === null ? null : [...answers] }, signal);
-        answering = answering.then(send, send);
-        await answering;
+        answerQueue = answerQueue.then(send, send);
+        await answerQueue;
       },
 
       acceptKey: async ({ host, address, port, found }) => {
         await engine['hosts.forgetKey']({ dir, address, port }, signal);
-        compared.add(`${host} ${found}`);
+        acceptedKeys.add(`${host} ${found}`);
       },
 
       tellPaused: (paused) =>
-        set(({ summary: held }) => (held.run === undefined ? {} : { summary: { ...held, run: { ...held.run, paused } } })),
+        set(({ summary: previous }) =>
+          previous.run === undefined ? {} : { summary: { ...previous, run: { ...previous.run, paused } } },
+        ),
 
       tellRefused: (refused) => set({ refused }),
 
@@ -352,25 +368,29 @@ export function createClusterStore(engine: Asked, summary: ClusterSummary, draft
 
       refresh: async () => {
         const latest = await engine['clusters.open']({ dir }, signal);
-        const record = await recordIn(engine, latest, signal);
-        if (latest.stands) await askPending();
+        const record = await loadRecord(engine, latest, signal);
+        if (latest.stands) await loadPendingChanges();
         if (signal.aborted) return;
         // joining may change a host's name and machine id, so earlier facts would contradict the record
-        const areStale = joinedIn(record) !== joinedIn(get().record);
+        const areStale = joinedNodesKey(record) !== joinedNodesKey(get().record);
         set({ summary: latest, record, ...(areStale && { hosts: new Map() }) });
       },
 
       catchUp: async () => {
         await get().refresh();
-        const held = get().draft;
+        const previous = get().draft;
         if (get().saving.state !== 'saved') return;
         const saved = await engine['clusters.draft']({ dir }, signal);
-        if (signal.aborted || get().draft !== held || textOf(saved) === textOf(held)) return;
+        if (signal.aborted || get().draft !== previous || serialiseDraft(saved) === serialiseDraft(previous)) return;
         set({ draft: saved });
         // the known facts belong to the earlier login
-        if (waysOf(saved) !== waysOf(held)) set({ hosts: new Map() });
-        if (saved.bundle !== held.bundle) get().choosePackage(saved.bundle);
+        if (serialiseConnections(saved) !== serialiseConnections(previous)) set({ hosts: new Map() });
+        if (saved.bundle !== previous.bundle) get().choosePackage(saved.bundle);
       },
     };
   });
 }
+
+/** Whether a deployment of the cluster was ever started, so that its hosts may have been changed. */
+export const wasBegun = ({ stage, stands: isDeployed }: Pick<ClusterSummary, 'stage' | 'stands'>): boolean =>
+  isDeployed || (stage !== 'draft' && stage !== 'survey');

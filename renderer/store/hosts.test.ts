@@ -26,7 +26,7 @@ const facts: HostFacts = {
   answering: [],
 };
 
-test('removes the results of the registry test, and nothing else', () => {
+test('changing the registry discards its test results, and no other facts', () => {
   const before = new Map<string, HostState>([
     ['m1', { state: 'known', facts: { ...facts, registry: { outcome: 'served', detail: '' } } }],
     ['m2', { state: 'known', facts }],
@@ -42,6 +42,6 @@ test('keeps the facts of an earlier survey while the address of a host stays the
     { ...emptyNode('n1'), name: 'a', address: ' 10.0.0.1' },
     { ...emptyNode('n2'), name: 'b', address: '10.0.0.9' },
   ];
-  const seen = ['a', 'b', 'c'].map((host, i) => ({ host, address: `10.0.0.${i + 1}`, facts }));
-  expect([...rememberedHosts(nodes, seen)]).toEqual([['a', { state: 'known', facts }]]);
+  const surveyed = ['a', 'b', 'c'].map((host, i) => ({ host, address: `10.0.0.${i + 1}`, facts }));
+  expect([...rememberedHosts(nodes, surveyed)]).toEqual([['a', { state: 'known', facts }]]);
 });

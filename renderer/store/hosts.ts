@@ -3,7 +3,7 @@ import type { NodeDraft } from '../../shared/spec/draft/draft.ts';
 import type { HostFacts } from '../../shared/model/facts.ts';
 import type { Problem } from '../../shared/problems/problem.ts';
 
-/** How far a host was connected and probed. */
+/** The progress of connecting to and probing a host. */
 export type HostState =
   | { readonly state: 'connecting' }
   | { readonly state: 'asking'; readonly question: Question }
@@ -11,13 +11,13 @@ export type HostState =
   | { readonly state: 'known'; readonly facts: HostFacts }
   | { readonly state: 'failed'; readonly problems: readonly Problem[] };
 
-/** By the names of the hosts in the spec; a host that was never tried is missing. */
+/** Keyed by the host's name in the spec; a host that was never tried has no entry. */
 export type Hosts = ReadonlyMap<string, HostState>;
 
-/** The hosts after more messages of a survey. */
-export const surveyedHosts = (hosts: Hosts, items: readonly Surveyed[]): Hosts => new Map([...hosts, ...items.map(entryOf)]);
+/** Applies survey events to the host states. */
+export const surveyedHosts = (hosts: Hosts, items: readonly Surveyed[]): Hosts => new Map([...hosts, ...items.map(toEntry)]);
 
-function entryOf(item: Surveyed): [string, HostState] {
+function toEntry(item: Surveyed): [string, HostState] {
   switch (item.type) {
     case 'connecting':
     case 'connected':
@@ -32,10 +32,10 @@ function entryOf(item: Surveyed): [string, HostState] {
 }
 
 /** The hosts of an earlier survey whose addresses are still the same. */
-export function rememberedHosts(nodes: readonly NodeDraft[], seen: readonly SeenHost[]): Hosts {
+export function rememberedHosts(nodes: readonly NodeDraft[], surveyed: readonly SeenHost[]): Hosts {
   const addresses = new Map(nodes.map(({ name, address }) => [name, address.trim()]));
   return new Map(
-    seen
+    surveyed
       .filter(({ host, address }) => addresses.get(host) === address)
       .map(({ host, facts }): [string, HostState] => [host, { state: 'known', facts }]),
   );

@@ -4,10 +4,12 @@ import type { ClusterState } from './cluster.ts';
 /** The changes that wait for an apply. The host of an unfinished replacement is not among them: that is a state of the cluster. */
 export function unapplied({
   pending,
-  summary: { condition, stands },
+  summary: { condition, stands: isDeployed },
 }: Pick<ClusterState, 'pending' | 'summary'>): PendingChange[] {
   const replaced = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
-  return stands ? (pending?.changes ?? []).filter((change) => change.kind !== 'add-node' || !replaced.includes(change.node)) : [];
+  return isDeployed
+    ? (pending?.changes ?? []).filter((change) => change.kind !== 'add-node' || !replaced.includes(change.node))
+    : [];
 }
 
 /** Whether the draft of a deployed cluster differs from what was applied. */

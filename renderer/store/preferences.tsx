@@ -5,7 +5,7 @@ import type { Language } from '../../shared/model/language.ts';
 
 export type Theme = 'light' | 'dark';
 
-/** The operator's settings for the window, which the engine stores. */
+/** The operator's UI settings, which the engine stores. */
 export interface Preferences {
   readonly language: Language;
   readonly theme: Theme;
@@ -13,44 +13,44 @@ export interface Preferences {
 }
 
 /**
- * The saved settings, or those of the operating system.
- * @param keep saves them after a change
- * @param later the settings from a better source, which replace `saved` when they come; what was chosen meanwhile stays
+ * Creates the preferences store from the saved settings, falling back to the operating system's.
+ * @param save persists the settings after a change
+ * @param loaded the engine's settings, which replace `saved` when they arrive; changes made meanwhile are kept
  */
 export function createPreferences(
   saved: Settings,
-  keep: (chosen: Settings) => void,
-  later = Promise.resolve(saved),
+  save: (overrides: Settings) => void,
+  loaded = Promise.resolve(saved),
 ): StoreApi<Preferences> {
   const system = {
     language: navigator.language.toLowerCase().startsWith('zh') ? ('zh' as const) : ('en' as const),
     theme: window.matchMedia('(prefers-color-scheme: dark)').matches ? ('dark' as const) : ('light' as const),
   };
-  let known = saved;
-  let chosen: Settings = {};
-  const shown = () => ({
-    language: chosen.language ?? known.language ?? system.language,
-    theme: chosen.theme ?? known.theme ?? system.theme,
+  let base = saved;
+  let overrides: Settings = {};
+  const effective = () => ({
+    language: overrides.language ?? base.language ?? system.language,
+    theme: overrides.theme ?? base.theme ?? system.theme,
   });
   const store = createStore<Preferences>((set) => ({
-    ...shown(),
+    ...effective(),
     change: (to) => {
-      chosen = { ...chosen, ...to };
-      set(shown());
-      // not before the others are known: they are saved together
-      void settled.then(() => keep({ ...known, ...chosen }));
+      overrides = { ...overrides, ...to };
+      set(effective());
+      // wait for the engine's settings, because all are saved together
+      void readySelector.then(() => save({ ...base, ...overrides }));
     },
   }));
-  const settled = later.then((better) => {
-    known = better;
-    store.setState(shown());
+  const readySelector = loaded.then((settings) => {
+    base = settings;
+    store.setState(effective());
   });
   return store;
 }
 
 export const PreferencesContext = createContext<StoreApi<Preferences> | undefined>(undefined);
 
-/** The settings of the provider above. */
+/** Returns the preferences of the nearest provider. */
 export function usePreferences(): Preferences {
   const store = useContext(PreferencesContext);
   if (store === undefined) throw new Error('no PreferencesContext above');

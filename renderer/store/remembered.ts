@@ -1,20 +1,20 @@
 import { settings, type Settings } from '../../shared/contract/application.ts';
 
-const name = 'barque-settings';
+const storageKey = 'barque-settings';
 
-/** The settings that this browser saw last, for pages that cannot ask the engine. */
+/** Reads the settings cached in localStorage, for pages that cannot query the engine. */
 export function rememberedSettings(): Settings {
   try {
-    return settings.parse(JSON.parse(window.localStorage.getItem(name) ?? '{}'));
+    return settings.parse(JSON.parse(window.localStorage.getItem(storageKey) ?? '{}'));
   } catch {
     return {};
   }
 }
 
-/** Keeps them. A browser may refuse to; then its own language is used. */
-export function rememberSettings(seen: Settings): void {
+/** Caches the settings. If the browser refuses, its own language is used next time. */
+export function rememberSettings(value: Settings): void {
   try {
-    window.localStorage.setItem(name, JSON.stringify(seen));
+    window.localStorage.setItem(storageKey, JSON.stringify(value));
   } catch {
     // nothing depends on it
   }

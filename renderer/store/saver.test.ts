@@ -18,7 +18,7 @@ test('saves once after many quick changes, with the latest value', async () => {
   expect(saved).toEqual(['abc']);
 });
 
-test('also saves while somebody types without a pause', async () => {
+test('keeps saving during continuous typing', async () => {
   const saved: string[] = [];
   const saver = new Saver<string>(
     (value) => {
@@ -34,7 +34,7 @@ test('also saves while somebody types without a pause', async () => {
   expect(saved.length).toBeGreaterThan(3);
 });
 
-test('saves at once when the cluster is closed, and never twice at the same time', async () => {
+test('saves immediately on flush, and never runs two saves concurrently', async () => {
   const saved: string[] = [];
   let running = 0;
   const saver = new Saver<string>(
@@ -54,7 +54,7 @@ test('saves at once when the cluster is closed, and never twice at the same time
 });
 
 test('reports a failure, keeps the value and tries again', async () => {
-  const told: Saving['state'][] = [];
+  const states: Saving['state'][] = [];
   let broken = true;
   const saved: string[] = [];
   const saver = new Saver<string>(
@@ -63,13 +63,13 @@ test('reports a failure, keeps the value and tries again', async () => {
       saved.push(value);
       return Promise.resolve();
     },
-    (saving) => told.push(saving.state),
+    (saving) => states.push(saving.state),
   );
   saver.put('typed');
   await saver.flush();
-  expect(told.at(-1)).toBe('failed');
+  expect(states.at(-1)).toBe('failed');
   broken = false;
   await saver.flush();
   expect(saved).toEqual(['typed']);
-  expect(told.at(-1)).toBe('saved');
+  expect(states.at(-1)).toBe('saved');
 });

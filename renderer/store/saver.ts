@@ -8,30 +8,30 @@ export type Saving =
   | { readonly state: 'failed'; readonly problems: readonly Problem[] };
 
 /** How often changes are saved while somebody keeps typing. */
-const patienceMs = 250;
+const saveDelayMs = 250;
 
-/** Saves the latest version of a value that changes often: a moment after each change, one at a time, and at once on request. */
+/** Saves the latest version of a value that changes often: shortly after each change, one save at a time, and on `flush`. */
 export class Saver<T> {
   readonly #save: (value: T) => Promise<void>;
-  readonly #told: (saving: Saving) => void;
+  readonly #onState: (saving: Saving) => void;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #pending: { readonly value: T } | undefined;
   #busy: Promise<void> | undefined;
 
-  /** @param told is called with every change of the state */
-  constructor(save: (value: T) => Promise<void>, told: (saving: Saving) => void) {
+  /** @param onState is called with every change of the state */
+  constructor(save: (value: T) => Promise<void>, onState: (saving: Saving) => void) {
     this.#save = save;
-    this.#told = told;
+    this.#onState = onState;
   }
 
   /** Sets the new value. */
   put(value: T): void {
     this.#pending = { value };
-    this.#told({ state: 'saving' });
-    this.#timer ??= setTimeout(() => void this.flush(), patienceMs);
+    this.#onState({ state: 'saving' });
+    this.#timer ??= setTimeout(() => void this.flush(), saveDelayMs);
   }
 
-  /** Saves unsaved changes; resolves when that succeeded or failed, which `told` reports. */
+  /** Saves unsaved changes; resolves when that succeeded or failed, which `onState` reports. */
   async flush(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
@@ -47,13 +47,13 @@ export class Saver<T> {
       this.#pending = undefined;
       try {
         await this.#save(value);
-      } catch (thrown) {
+      } catch (error) {
         // Kept, so that the next change or flush tries again.
         this.#pending ??= { value };
-        this.#told({ state: 'failed', problems: problemsOf(thrown) });
+        this.#onState({ state: 'failed', problems: problemsOf(error) });
         return;
       }
-      if (this.#isSaved()) this.#told({ state: 'saved' });
+      if (this.#isSaved()) this.#onState({ state: 'saved' });
     }
   }
 

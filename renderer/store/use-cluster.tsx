@@ -13,10 +13,10 @@ export function useClusterStore(): ClusterStore {
 }
 
 /** A part of the store; the component is rendered again when it changes. */
-export const useCluster = <T,>(part: (state: ClusterState) => T): T => useStore(useClusterStore(), part);
+export const useCluster = <T,>(selector: (state: ClusterState) => T): T => useStore(useClusterStore(), selector);
 
 /** A part of the draft. */
-export const useDraft = <T,>(part: (draft: Draft) => T): T => useCluster((state) => part(state.draft));
+export const useDraft = <T,>(selector: (draft: Draft) => T): T => useCluster((state) => selector(state.draft));
 
 /** Changes the draft: `edit((draft) => ({ ...draft, name }))`. */
 export const useEdit = (): ClusterState['edit'] => useCluster((state) => state.edit);

@@ -1,15 +1,13 @@
 import { useEffect } from 'react';
 import { useCluster } from './use-cluster.tsx';
 
-/**
- * The names of the secrets in the vault; undefined until they are known. Requested when the component appears, and by `again`.
- */
-export function useKeptSecrets(): readonly [kept: ReadonlySet<string> | undefined, again: () => void] {
-  const kept = useCluster((state) => state.kept);
-  const askKept = useCluster((state) => state.askKept);
+/** Returns the names of the secrets in the vault; undefined until they are known. Loaded on mount and by `refetch`. */
+export function useKeptSecrets(): readonly [names: ReadonlySet<string> | undefined, refetch: () => void] {
+  const storedSecrets = useCluster((state) => state.kept);
+  const loadStoredSecrets = useCluster((state) => state.askKept);
   useEffect(() => {
     // the content of a locked vault is unknown
-    askKept().catch(() => undefined);
-  }, [askKept]);
-  return [kept, () => void askKept().catch(() => undefined)];
+    loadStoredSecrets().catch(() => undefined);
+  }, [loadStoredSecrets]);
+  return [storedSecrets, () => void loadStoredSecrets().catch(() => undefined)];
 }

@@ -1,8 +1,7 @@
-import { createContext, startTransition, useContext, useEffect, useState } from 'react';
+import { createContext, startTransition, useContext, useEffect, useState, useSyncExternalStore } from 'react';
 import type { ClusterStatus } from '../../shared/cluster/status.ts';
 import { mayRetry, type Problem } from '../../shared/problems/problem.ts';
 import { useStream } from '../api/use-stream.ts';
-import { useVisible } from './use-visible.ts';
 import { useCluster, useClusterStore } from './use-cluster.tsx';
 
 /** A status, and when it arrived by this machine's clock, since the engine may run on another machine. */
@@ -14,92 +13,100 @@ export interface Seen {
 export interface Look {
   /** The latest status; it stays visible while a new one is requested. */
   readonly seen: Seen | undefined;
-  /** Whether an answer is awaited that somebody asked for. */
+  /** Whether an explicitly requested status is loading; false during background polling. */
   readonly looking: boolean;
-  /** Why the latest request failed; until the next status. */
+  /** Why the latest request failed; cleared by the next status. */
   readonly problems: readonly Problem[];
   readonly again: () => void;
   readonly cancel: () => void;
 }
 
-/** After a failure the page asks again by itself, at first after this time in ms, then after twice as long each time. */
-const firstRetry = 10_000;
-const longestRetry = 300_000;
+/** The first retry delay after a failure, in ms; it doubles each time. */
+const initialRetryMs = 10_000;
+const maxRetryMs = 300_000;
 
 /**
- * Follows the status of a cluster while the page can be seen. The engine decides how often hosts are asked, and asks them once for
- * everybody.
+ * Subscribes to a cluster's status while the page is visible. The engine sets the polling interval, and polls the hosts once for
+ * all subscribers.
  */
 export function useLook(dir: string, isShown: boolean): Look {
   const store = useClusterStore();
   const isVisible = useVisible();
-  const [question, setQuestion] = useState('');
-  // somebody who looks up a code in another window still has to answer
-  const isAsked = useCluster(({ questions }) => questions.some(({ id }) => id === question));
-  const [seen, setSeen] = useState<Seen | undefined>(undefined);
+  const [questionId, setQuestionId] = useState('');
+  // stay subscribed while a prompt is open: the user may be looking up a one-time code in another window
+  const hasOpenPrompt = useCluster(({ questions }) => questions.some(({ id }) => id === questionId));
+  const [snapshot, setSnapshot] = useState<Seen | undefined>(undefined);
   const [problems, setProblems] = useState<readonly Problem[]>([]);
-  const [asked, setAsked] = useState({ round: 0, wanted: true, awaited: true, failures: 0 });
-  const { round, wanted, awaited, failures } = asked;
-  const streaming = useStream(
-    isShown && wanted && (isVisible || isAsked) ? `${dir} ${round}` : '',
+  const [polling, setPolling] = useState({ attempt: 0, isEnabled: true, isAwaited: true, failures: 0 });
+  const { attempt, isEnabled, isAwaited, failures } = polling;
+  const stream = useStream(
+    isShown && isEnabled && (isVisible || hasOpenPrompt) ? `${dir} ${attempt}` : '',
     (engine, signal) => engine['status.look']({ dir }, signal),
     (item) => {
       if (item.type === 'question') {
         store.getState().ask(item.question);
-        setQuestion(item.question.id);
+        setQuestionId(item.question.id);
         return;
       }
-      // hundreds of rows may have to be drawn again
+      // hundreds of rows may have to be re-rendered
       startTransition(() => {
-        setSeen({ status: item.status, came: Date.now() });
+        setSnapshot({ status: item.status, came: Date.now() });
         setProblems([]);
-        setAsked((held) => ({ ...held, awaited: false, failures: 0 }));
+        setPolling((previous) => ({ ...previous, isAwaited: false, failures: 0 }));
       });
     },
   );
-  // what was seen before a run says nothing about the cluster after it
-  const after = useCluster(({ summary: { run } }) => `${run?.id ?? ''} ${run?.outcome ?? ''}`);
-  const [seenAfter, setSeenAfter] = useState(after);
-  if (seenAfter !== after) {
-    setSeenAfter(after);
-    setSeen(undefined);
-    setAsked({ round: round + 1, wanted: true, awaited: true, failures: 0 });
+  // a status from before a run is invalid after it
+  const runKey = useCluster(({ summary: { run } }) => `${run?.id ?? ''} ${run?.outcome ?? ''}`);
+  const [snapshotRunKey, setSnapshotRunKey] = useState(runKey);
+  if (snapshotRunKey !== runKey) {
+    setSnapshotRunKey(runKey);
+    setSnapshot(undefined);
+    setPolling({ attempt: attempt + 1, isEnabled: true, isAwaited: true, failures: 0 });
   }
-  const failed = wanted && streaming.state === 'failed' ? streaming.problems : undefined;
+  const streamProblems = isEnabled && stream.state === 'failed' ? stream.problems : undefined;
   useEffect(() => {
-    if (failed === undefined) return undefined;
-    setProblems(failed);
-    if (!failed.every(mayRetry)) return undefined;
+    if (streamProblems === undefined) return undefined;
+    setProblems(streamProblems);
+    if (!streamProblems.every(mayRetry)) return undefined;
     const timer = setTimeout(
-      () => setAsked((held) => ({ ...held, round: held.round + 1, failures: held.failures + 1 })),
-      Math.min(longestRetry, firstRetry * 2 ** failures),
+      () => setPolling((previous) => ({ ...previous, attempt: previous.attempt + 1, failures: previous.failures + 1 })),
+      Math.min(maxRetryMs, initialRetryMs * 2 ** failures),
     );
     return () => clearTimeout(timer);
-  }, [failed]);
+  }, [streamProblems]);
   return {
-    seen,
-    looking: wanted && awaited && failed === undefined,
+    seen: snapshot,
+    looking: isEnabled && isAwaited && streamProblems === undefined,
     problems,
     again: () => {
       setProblems([]);
-      setAsked((held) => ({ ...held, round: held.round + 1, wanted: true, awaited: true }));
+      setPolling((previous) => ({ ...previous, attempt: previous.attempt + 1, isEnabled: true, isAwaited: true }));
     },
-    cancel: () => setAsked((held) => ({ ...held, wanted: false })),
+    cancel: () => setPolling((previous) => ({ ...previous, isEnabled: false })),
   };
 }
 
 export const LookContext = createContext<Look | undefined>(undefined);
 
-/** The status that the pages of the open cluster share, so that a change of page asks no host. */
+/** Returns the status shared by all pages of the open cluster, so that navigating does not poll the hosts again. */
 export function useLive(): Look {
-  const look = useContext(LookContext);
-  if (look === undefined) throw new Error('no cluster is open here');
-  return look;
+  const live = useContext(LookContext);
+  if (live === undefined) throw new Error('no cluster is open here');
+  return live;
 }
 
-/** After this time a status no longer says how the cluster is, in ms. */
+/** A status older than this is stale, in ms. */
 const staleMs = 120_000;
 
-/** Whether what was seen may no longer hold. */
-export const isOutdated = ({ seen, problems }: Look, now: number): boolean =>
-  problems.length > 0 || seen === undefined || now - seen.came > staleMs;
+/** Whether the status may be stale. */
+export const isOutdated = ({ seen: snapshot, problems }: Look, now: number): boolean =>
+  problems.length > 0 || snapshot === undefined || now - snapshot.came > staleMs;
+
+const subscribeToVisibility = (listener: () => void): (() => void) => {
+  document.addEventListener('visibilitychange', listener);
+  return () => document.removeEventListener('visibilitychange', listener);
+};
+
+/** Whether the page can be seen: it is neither minimised nor behind another tab. */
+const useVisible = (): boolean => useSyncExternalStore(subscribeToVisibility, () => document.visibilityState === 'visible');

@@ -7,8 +7,15 @@ import type { OpenedBundle } from './cluster.ts';
 import { specFrom } from './use-spec.ts';
 import { wasChanged } from './was-changed.ts';
 
-const [ours, other] = [`sha256:${'a'.repeat(64)}`, `sha256:${'b'.repeat(64)}`] as const;
-const accepted: Acceptance = { check: 'system', code: 'check.firewall', host: 'm1', by: 'Li', reason: 'checked', manifest: ours };
+const [digestA, digestB] = [`sha256:${'a'.repeat(64)}`, `sha256:${'b'.repeat(64)}`] as const;
+const accepted: Acceptance = {
+  check: 'system',
+  code: 'check.firewall',
+  host: 'm1',
+  by: 'Li',
+  reason: 'checked',
+  manifest: digestA,
+};
 const open = (digest: string): OpenedBundle => ({
   ...{ state: 'open', digest, distrusted: [], verified: { state: 'sound' } },
   manifest: { schema: 'barque-bundle/v1', kubernetes: '1.34.4', parts: [] },
@@ -16,10 +23,10 @@ const open = (digest: string): OpenedBundle => ({
 
 const draft: Draft = {
   ...emptyDraft('demo'),
-  // written by another program, and one for an earlier package
+  // one acceptance with its keys in another order, and one for a previous bundle
   accepted: [
-    { manifest: ours, reason: 'checked', by: 'Li', host: 'm1', code: 'check.firewall', check: 'system' },
-    { ...accepted, manifest: other },
+    { manifest: digestA, reason: 'checked', by: 'Li', host: 'm1', code: 'check.firewall', check: 'system' },
+    { ...accepted, manifest: digestB },
   ],
   bundle: '/media/site.barque',
   kubernetes: '1.34.4',
@@ -28,25 +35,25 @@ const draft: Draft = {
 };
 
 /** The cluster after a deployment with the draft's settings, whose request keeps the spec as text. */
-function failed(): ClusterSummary {
-  const made = specFrom(draft);
-  const parsed = parseSpec('text' in made ? made.text : '');
+function failedCluster(): ClusterSummary {
+  const result = specFrom(draft);
+  const parsed = parseSpec('text' in result ? result.text : '');
   if (!('spec' in parsed)) throw new Error(JSON.stringify(parsed.problems));
-  const ordered = { settings: settingsRevision(parsed.spec, [accepted]), manifest: ours };
+  const requested = { settings: settingsRevision(parsed.spec, [accepted]), manifest: digestA };
   return {
     ...{ dir: '/demo', uid: 'u', name: 'demo', created: '2026-01-02T10:00:00Z', practice: false, stage: 'failed', stands: false },
-    run: { id: 'r', startedAt: 0, outcome: 'failed', ordered },
+    run: { id: 'r', startedAt: 0, outcome: 'failed', ordered: requested },
   };
 }
 
-test('a run can be tried again as it was until the settings, the acceptances or the package are others', () => {
-  const summary = failed();
-  const changed = (change: Partial<Draft>, bundle = open(ours)) =>
+test('a run counts as changed once the settings, the acceptances or the bundle differ', () => {
+  const summary = failedCluster();
+  const changed = (change: Partial<Draft>, bundle = open(digestA)) =>
     wasChanged({ draft: { ...draft, ...change }, bundle, summary });
   expect(changed({})).toBe(false);
   expect(changed({ endpoint: { ...draft.endpoint, address: '10.0.0.9' } })).toBe(true);
   expect(changed({ endpoint: { ...draft.endpoint, address: 'half' } })).toBe(true);
-  expect(changed({}, open(other))).toBe(true);
+  expect(changed({}, open(digestB))).toBe(true);
   expect(changed({}, { state: 'opening' })).toBe(false);
   expect(changed({ accepted: [] })).toBe(true);
 });

@@ -36,7 +36,7 @@ export const theme = createTheme({
     TextInput: { defaultProps: { size: 'sm', spellCheck: false, autoComplete: 'off' } },
     PasswordInput: { defaultProps: { size: 'sm' } },
     Select: { defaultProps: { size: 'sm', allowDeselect: false, checkIconPosition: 'right' } },
-    // a closed list would be laid out and placed with the page
+    // a closed dropdown would be laid out and positioned with the page
     Combobox: { defaultProps: { keepMounted: false } },
     SegmentedControl: { defaultProps: { size: 'sm' }, classNames: { root: 'segments' } },
     InputWrapper: { classNames: { description: 'field-note', error: 'field-note' } },

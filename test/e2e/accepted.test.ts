@@ -8,25 +8,25 @@ const minute = 60_000;
 const by = '王工';
 const reason = 'The network team routes this address to the masters';
 
-describe.skipIf(browser === undefined)('accepting a finding, in practice (needs chromium)', () => {
+describe.skipIf(browser === undefined)('accepting a preflight blocker in practice mode (needs chromium)', () => {
   test(
-    'needs a name and a reason, allows continuing, can be revoked, and is an open point in the report, which can be saved and printed',
+    'requires a name and a reason, unblocks the wizard, can be revoked, and is listed in the saved and printed report',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         await page.getByRole('textbox', { name: 'Address', exact: true }).first().fill('10.200.0.10');
         await page.getByRole('link', { name: 'Checks' }).click();
         const card = page.getByRole('article');
-        const held = page.getByText('Resolve or accept the blockers first');
-        await held.waitFor();
+        const blockedHint = page.getByText('Resolve or accept the blockers first');
+        await blockedHint.waitFor();
         // one card for all hosts with the same finding
         await card.getByText('3 hosts').waitFor();
         for (const host of ['master-1', 'master-2', 'master-3']) await card.getByText(host).waitFor();
 
         const dialog = page.getByRole('dialog');
-        const accept = async () => {
+        const fillAcceptDialog = async () => {
           await card.getByRole('button', { name: 'Accept it…' }).click();
           await dialog.getByRole('button', { name: 'Accept' }).and(page.locator(':disabled')).waitFor();
           await dialog.getByLabel('Your name').fill(by);
@@ -35,17 +35,17 @@ describe.skipIf(browser === undefined)('accepting a finding, in practice (needs 
           await dialog.getByLabel('Ticket').fill('CHG-17');
           await dialog.getByLabel('Deadline').fill('2031-02-01');
         };
-        await accept();
+        await fillAcceptDialog();
         await photograph(page, 'accept', '[role=dialog]');
         expect(await seriousFaults(page)).toEqual([]);
         await dialog.getByRole('button', { name: 'Accept' }).click();
         await card.getByText(`${by}: ${reason}`).waitFor();
         await photograph(page, 'accepted', '.problem');
         await card.getByRole('button', { name: 'Revoke' }).click();
-        await held.waitFor();
-        await accept();
+        await blockedHint.waitFor();
+        await fillAcceptDialog();
         await dialog.getByRole('button', { name: 'Accept' }).click();
-        await held.waitFor({ state: 'detached' });
+        await blockedHint.waitFor({ state: 'detached' });
 
         await confirm(page);
         await finish(page);
@@ -56,13 +56,13 @@ describe.skipIf(browser === undefined)('accepting a finding, in practice (needs 
         await page.keyboard.press('Tab');
         await page.locator('.report', { hasText: 'Wang Fang' }).waitFor();
         const { content } = await savedBy(page, () => page.getByRole('button', { name: 'Save as HTML' }).click());
-        for (const held of [by, 'Li Lei', 'CHG-17', '2031-02-01', 'Wang Fang', '华东电力', 'Billing'])
-          expect(content.toString()).toContain(held);
+        for (const text of [by, 'Li Lei', 'CHG-17', '2031-02-01', 'Wang Fang', '华东电力', 'Billing'])
+          expect(content.toString()).toContain(text);
         await page.getByRole('button', { name: 'Print or save as PDF…' }).click();
         // the page that is printed has its style in spite of the content policy
         const size = `(() => { const title = frames[0]?.document.querySelector('h1'); return title && getComputedStyle(title).fontSize; })()`;
         await expect.poll(() => page.evaluate(size), { timeout: minute }).toBe('26px');
-        expect(complaints).toEqual([]);
+        expect(pageErrors).toEqual([]);
       } finally {
         await close();
       }

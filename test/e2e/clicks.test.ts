@@ -10,7 +10,7 @@ const minute = 60_000;
 const { signal } = new AbortController();
 
 /** From nodes that are in the table to the plan, by the main button of each page. */
-async function toConfirm(page: Page): Promise<void> {
+async function goToConfirm(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^Accept all/ }).click();
   await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
   for (const title of ['Cluster settings', 'Checks', 'Confirm']) {
@@ -26,21 +26,21 @@ async function deploy(page: Page): Promise<void> {
   await next(page).click();
 }
 
-/** Makes the page believe that nobody sees it, and records its notifications. */
-const lookAway = `window.notices = [];
+/** Makes the page appear hidden, and records its notifications. */
+const hidePageScript = `window.notices = [];
   window.Notification = class { static permission = 'granted'; constructor(text) { notices.push(text); } };
   void Object.defineProperty(document, 'hidden', { value: true, configurable: true });`;
 
 describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', { timeout: 6 * minute }, () => {
-  let face: OpenFace;
+  let ui: OpenFace;
   beforeAll(async () => {
-    face = await openFace(browser ?? '');
-    face.page.setDefaultTimeout(2 * minute);
+    ui = await openFace(browser ?? '');
+    ui.page.setDefaultTimeout(2 * minute);
   }, minute);
-  afterAll(() => face.close());
+  afterAll(() => ui.close());
 
-  test('is 10 at most from the first start to a practice cluster, whose progress and end are seen from another tab', async () => {
-    const { page } = face;
+  test('is at most 10 from the first start to a practice cluster, and a background tab shows the progress and the end', async () => {
+    const { page } = ui;
     const icon = async () => decodeURIComponent((await page.locator('link[rel=icon]').getAttribute('href')) ?? '');
     const title = expect.poll(() => page.title(), { timeout: minute });
     const clicks = await clicksOf(page, async () => {
@@ -48,9 +48,9 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
       await page.getByRole('button', { name: 'Start practice' }).click();
       await page.getByText('Verified: every file').waitFor();
       await next(page).click();
-      await toConfirm(page);
+      await goToConfirm(page);
       await deploy(page);
-      await page.evaluate(lookAway);
+      await page.evaluate(hidePageScript);
       await title.toMatch(/^\d+ % practice · Barque$/);
       expect(await icon()).toContain('stroke-dasharray');
       await page.getByRole('heading', { name: 'Cluster deployed' }).waitFor();
@@ -69,7 +69,7 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
   });
 
   test('is 7 from an inventory file to Confirm, and 2 at most from a failure to its cause and the whole log', async () => {
-    const { page, api } = face;
+    const { page, api } = ui;
     const { dir } = await api['practice.start']({ masters: 1, workers: 1, speed: 50 }, signal);
     const draft = await api['clusters.draft']({ dir }, signal);
     await api['clusters.saveDraft']({ dir, draft: { ...draft, nodes: [] } }, signal);
@@ -79,7 +79,7 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
         `[${roles === 'worker' ? 'kube_node' : 'kube_control_plane'}]\n${name} ansible_host=${address} ansible_port=${port} ip=${nodeAddress}\n`,
     );
     await page.evaluate(`location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, step: 'nodes' }))}`);
-    const toPlan = await clicksOf(page, async () => {
+    const clicksToPlan = await clicksOf(page, async () => {
       await page.getByRole('button', { name: 'Import' }).click();
       const [chooser] = await Promise.all([
         page.waitForEvent('filechooser'),
@@ -87,23 +87,23 @@ describe.skipIf(browser === undefined)('the number of clicks (needs chromium)', 
       ]);
       await chooser.setFiles({ name: 'inventory.ini', mimeType: 'text/plain', buffer: Buffer.from(groups.join('')) });
       await page.getByRole('button', { name: 'Add 2 nodes' }).click();
-      await toConfirm(page);
+      await goToConfirm(page);
     });
-    expect(toPlan).toBe(7);
+    expect(clicksToPlan).toBe(7);
     await page.locator('.heading button').click();
     const script = await savedBy(page, () => page.getByRole('menuitem').nth(1).click());
     expect(script.content.toString('utf8')).toMatch(/^#!.*step_join_worker_1/s);
 
     await deploy(page);
-    const toCause = await clicksOf(page, async () => {
+    const clicksToCause = await clicksOf(page, async () => {
       await page.getByRole('alert').getByText('The kubelet uses the cgroup driver cgroupfs').waitFor();
       await page.getByRole('button', { name: 'Maximise' }).click();
       await page.locator('.log .telling.current').waitFor();
     });
-    expect(toCause).toBe(1);
+    expect(clicksToCause).toBe(1);
     await page.locator('.matrix').waitFor({ state: 'hidden' });
     expect(await page.evaluate("((log) => log.scrollWidth - log.clientWidth)(document.querySelector('[role=log]'))")).toBe(0);
     await photograph(page, 'log-maximised', '.log .telling');
-    expect(face.complaints).toEqual([]);
+    expect(ui.complaints).toEqual([]);
   });
 });

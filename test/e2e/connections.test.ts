@@ -7,9 +7,9 @@ import { check, practise } from './walk.ts';
 
 const browser = await provideBrowser();
 
-describe.skipIf(browser === undefined)('the page Checks (needs chromium)', () => {
-  test('shows every node to every node once they were tried, and saves what was typed for use on the site', async () => {
-    const { page, complaints, close } = await openFace(browser ?? '');
+describe.skipIf(browser === undefined)('the Checks page (needs chromium)', () => {
+  test('shows the connectivity matrix after the test, and saves cluster.yaml and the allowlist', async () => {
+    const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
     try {
       await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
       await check(page);
@@ -23,7 +23,7 @@ describe.skipIf(browser === undefined)('the page Checks (needs chromium)', () =>
       await page.getByRole('link', { name: /Cluster settings/ }).click();
       const allowlist = await savedBy(page, () => page.getByRole('button', { name: 'Save the allowlist' }).click());
       expect(JSON.stringify(await readWorkbook(allowlist.content, new AbortController().signal))).toContain('/kubelet');
-      expect([await seriousFaults(page), complaints]).toEqual([[], []]);
+      expect([await seriousFaults(page), pageErrors]).toEqual([[], []]);
     } finally {
       await close();
     }

@@ -6,7 +6,7 @@ import type { OpenFace } from './face.ts';
 
 const { signal } = new AbortController();
 
-/** Deploys a practice cluster at full speed and without the page, for a test that is about what comes after. Returns its directory. */
+/** Deploys a practice cluster through the API at full speed, for tests of later operations. Returns its directory. */
 export async function deployed(api: OpenFace['api'], masters: number, workers: number): Promise<string> {
   const { dir } = await api['practice.start']({ masters, workers, speed: 1000 }, signal);
   const { run } = await api['runs.start']({ dir, spec: await specIn(api, dir), accepted: [] }, signal);
@@ -14,7 +14,7 @@ export async function deployed(api: OpenFace['api'], masters: number, workers: n
   return dir;
 }
 
-/** Goes to a screen of a cluster by its address. */
+/** Opens a screen of a cluster by its URL. */
 export async function openStep(page: Page, dir: string, step?: ScreenName): Promise<void> {
   await page.evaluate(`location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, step }))}`);
 }

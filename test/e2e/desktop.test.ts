@@ -29,15 +29,15 @@ const screen = runtime === undefined ? undefined : await openScreen();
 const keyring = screen !== undefined && (await provideSecretService());
 const minute = 60_000;
 
-if (runtime === undefined) test.skip('the window: no Electron runtime here (ELECTRON_OVERRIDE_DIST_PATH names one)');
-else if (screen === undefined) test.skip('the window: neither a screen nor Xvfb here');
+if (runtime === undefined) test.skip('the desktop UI: no Electron runtime here (ELECTRON_OVERRIDE_DIST_PATH names one)');
+else if (screen === undefined) test.skip('the desktop UI: neither a display nor Xvfb here');
 else
-  describe('the interface in the desktop application, in practice', () => {
+  describe('the desktop UI in practice mode', () => {
     let folder: string;
-    let program: string;
+    let executable: string;
     beforeAll(async () => {
       folder = await mkdtemp(join(tmpdir(), 'barque-window-'));
-      ({ program } = await packApplication(join(folder, 'packed'), { runtime, inspectable: true }));
+      ({ program: executable } = await packApplication(join(folder, 'packed'), { runtime, inspectable: true }));
     }, 5 * minute);
     afterAll(async () => {
       screen.close();
@@ -47,25 +47,25 @@ else
     const open = async (name: string, env: Readonly<Record<string, string>> = {}) => {
       const home = join(folder, name);
       await mkdir(home, { recursive: true });
-      return DesktopWindow.open({ program, display: screen.display, home, config: join(home, 'config'), env });
+      return DesktopWindow.open({ program: executable, display: screen.display, home, config: join(home, 'config'), env });
     };
-    const lookAt =
+    const screenshotsOf =
       (window: DesktopWindow): Look =>
-      async (name, settled) =>
-        photograph(await window.page(), name, settled, 'desktop');
+      async (name, readySelector) =>
+        photograph(await window.page(), name, readySelector, 'desktop');
 
     test(
-      'works from the first click to the console and a replaced master, with a picture of every screen',
+      'deploys a cluster and replaces a master, with a screenshot of every screen',
       async () => {
         const window = await open('walk');
         try {
           const page = await window.page();
-          const complaints: string[] = [];
-          page.on('pageerror', (error) => complaints.push(String(error)));
-          await walk({ page, saved: (click) => window.saved(click) }, { speed: 'Fifty times as fast' }, lookAt(window));
-          await replaceLostMaster(page, lookAt(window));
+          const pageErrors: string[] = [];
+          page.on('pageerror', (error) => pageErrors.push(String(error)));
+          await walk({ page, saved: (click) => window.saved(click) }, { speed: 'Fifty times as fast' }, screenshotsOf(window));
+          await replaceLostMaster(page, screenshotsOf(window));
           await page.getByRole('heading', { level: 1, name: 'Node replaced: master-1' }).waitFor({ timeout: 2 * minute });
-          expect(complaints).toEqual([]);
+          expect(pageErrors).toEqual([]);
           await page.close();
           expect(await window.ended).toBe(0);
         } finally {
@@ -76,7 +76,7 @@ else
     );
 
     test(
-      'shows the run again after a reload, after closing the window and after being killed, and finishes it without a window',
+      'shows the run again after a reload, a closed window and a kill, and finishes it in the background',
       async () => {
         let window = await open('back');
         try {
@@ -102,7 +102,7 @@ else
           await window.kill();
           window = await open('back');
           page = await window.page();
-          await resumeInterrupted(page, before, (name, settled) => photograph(page, name, settled, 'desktop'));
+          await resumeInterrupted(page, before, (name, readySelector) => photograph(page, name, readySelector, 'desktop'));
           // cells of the interrupted run still appear as running, but only a run in progress can be paused
           await page.getByRole('button', { name: 'Pause', exact: true }).waitFor();
 
@@ -120,11 +120,11 @@ else
     );
 
     test(
-      'a bundle that is opened with it is offered for a new cluster',
+      'offers a bundle that is opened with the application for a new cluster',
       async () => {
         const home = join(folder, 'opened');
         await mkdir(home);
-        const start = { program, display: screen.display, home, config: join(home, 'config') };
+        const start = { program: executable, display: screen.display, home, config: join(home, 'config') };
         const window = await DesktopWindow.open({ ...start, file: join(home, 'site.barque') });
         try {
           const page = await window.page();
@@ -150,19 +150,19 @@ else
       async () => {
         const service = await openSecretService(await mkdtemp(join(folder, 'keyring-')));
         const passphrase = 'only for this test';
-        const toVault = async (window: DesktopWindow) => {
+        const openVault = async (window: DesktopWindow) => {
           const page = await window.page();
           await page.locator('.clusters a').first().click();
           await openPage(page, 'Security');
           return page.getByRole('region', { name: 'Vault' });
         };
         const press = (vault: Locator, name: RegExp) => vault.getByRole('button', { name }).click();
-        const locked = (vault: Locator) => vault.getByText('encrypted and locked').waitFor();
+        const expectLocked = (vault: Locator) => vault.getByText('encrypted and locked').waitFor();
         let window = await open('keyring', service.env);
         try {
           await practise(await window.page(), { masters: '1', workers: '0', speed: 'Fifty times as fast' });
           await (await window.page()).getByRole('link', { name: 'Barque' }).click();
-          let vault = await toVault(window);
+          let vault = await openVault(window);
           await press(vault, /^Protect with a passphrase/);
           const dialog = (await window.page()).getByRole('dialog');
           await dialog.getByLabel('New passphrase').fill(passphrase);
@@ -174,27 +174,27 @@ else
           // a new start, without typing anything
           await window.kill();
           window = await open('keyring', service.env);
-          vault = await toVault(window);
-          await locked(vault);
+          vault = await openVault(window);
+          await expectLocked(vault);
           await press(vault, /^Unlock with this computer/);
           await vault.getByText('encrypted, and unlocked until').waitFor();
 
           // without this keyring the option is not offered
           await window.kill();
           window = await open('keyring');
-          vault = await toVault(window);
-          await locked(vault);
+          vault = await openVault(window);
+          await expectLocked(vault);
           await vault.getByRole('button', { name: /this computer/ }).waitFor({ state: 'detached' });
 
           // after it was revoked, the keyring unlocks nothing
           await window.kill();
           window = await open('keyring', service.env);
-          vault = await toVault(window);
+          vault = await openVault(window);
           await press(vault, /^Unlock with this computer/);
           await press(vault, /^No longer let this computer/);
           await vault.getByRole('button', { name: /^Let this computer unlock it too/ }).waitFor();
           await press(vault, /^Lock$/);
-          await locked(vault);
+          await expectLocked(vault);
           await vault.getByRole('button', { name: /^Unlock with this computer/ }).waitFor({ state: 'detached' });
         } finally {
           await window.kill();
@@ -205,7 +205,7 @@ else
     );
 
     test(
-      'a run can be continued after its engine was killed, and after it was stopped with the window',
+      'resumes a run after the engine was killed, and after closing the window stopped it',
       async () => {
         let window = await open('stop');
         try {

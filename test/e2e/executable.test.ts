@@ -14,11 +14,11 @@ beforeAll(async () => {
 afterAll(() => rm(folder, { recursive: true, force: true }));
 
 test.skipIf(!isPossible)(
-  'the single executable has everything within it: the interface, and what is sent to hosts',
+  'the single executable embeds the UI and the helper for hosts',
   async () => {
-    const program = await buildExecutable(join(folder, 'built'), process.execPath);
+    const executable = await buildExecutable(join(folder, 'built'), process.execPath);
     const web = await serving(
-      spawn(program, ['web', '--no-browser'], { env: { HOME: folder, PATH: '' }, stdio: ['ignore', 'pipe', 'pipe'] }),
+      spawn(executable, ['web', '--no-browser'], { env: { HOME: folder, PATH: '' }, stdio: ['ignore', 'pipe', 'pipe'] }),
     );
     const page = await fetch(new URL('/', web.address));
     expect(await page.text()).toContain('<title>Barque</title>');

@@ -10,21 +10,24 @@ import { type Engine, openEngine } from '../../electron/engine/api/engine.ts';
 import { programFolder } from '../../electron/runtime/program-files.ts';
 import { serveWeb } from '../../electron/web/server.ts';
 
-/** The directory for pictures of the screens. */
-const pictures = join('coverage', 'screens');
+/** The directory for screenshots. */
+const screenshotDir = join('coverage', 'screens');
 
-/** The smallest supported size, which most pictures have, and a large one that shows whether a layout is too wide. */
-const small = { width: 1280, height: 720 };
-const large = { width: 3840, height: 2160 };
-const middle = { width: 1920, height: 1080 };
-/** With `BARQUE_PICTURES=all` every language and theme is checked and taken in every size: twelve pictures of a screen instead of two. */
+/** The smallest supported viewport, used for most screenshots, and a large one that reveals layouts that are too wide. */
+const smallViewport = { width: 1280, height: 720 };
+const largeViewport = { width: 3840, height: 2160 };
+const mediumViewport = { width: 1920, height: 1080 };
+/**
+ * With `BARQUE_PICTURES=all`, every language and theme is checked and captured in every size: twelve screenshots per screen
+ * instead of two.
+ */
 const allPictures = process.env['BARQUE_PICTURES'] === 'all';
 
 export interface OpenFace {
   readonly page: Page;
-  /** The engine behind the page, to prepare what a test is not about. */
+  /** The engine's API, for test setup. */
   readonly api: Engine['api'];
-  /** What Barque prints: the address with the access token. */
+  /** The URL that Barque prints, with the access token. */
   readonly address: string;
   /** Errors of the page, and violations of its content security policy. */
   readonly complaints: readonly string[];
@@ -42,7 +45,7 @@ export const launch = (executablePath: string, args: readonly string[] = []): Pr
 
 /** A page of the smallest size, in English. */
 export async function newPage(browser: Browser): Promise<Page> {
-  const page = await browser.newPage({ viewport: small, locale: 'en-GB', reducedMotion: 'reduce' });
+  const page = await browser.newPage({ viewport: smallViewport, locale: 'en-GB', reducedMotion: 'reduce' });
   // also on a busy machine
   page.setDefaultTimeout(120_000);
   return page;
@@ -50,24 +53,24 @@ export async function newPage(browser: Browser): Promise<Page> {
 
 /** Records errors of a page, and violations of its content security policy, from now on. The list grows. */
 export function complaintsOf(page: Page): readonly string[] {
-  const complaints: string[] = [];
-  page.on('pageerror', (error) => complaints.push(String(error)));
+  const pageErrors: string[] = [];
+  page.on('pageerror', (error) => pageErrors.push(String(error)));
   page.on('console', (message) => {
-    if (message.type() === 'error') complaints.push(message.text());
+    if (message.type() === 'error') pageErrors.push(message.text());
   });
-  return complaints;
+  return pageErrors;
 }
 
-/** What a page in a browser saves after a click. */
+/** Returns the file that a click downloads. */
 export async function savedBy(page: Page, click: () => Promise<void>): Promise<{ name: string; content: Buffer }> {
   const [download] = await Promise.all([page.waitForEvent('download'), click()]);
   return { name: download.suggestedFilename(), content: await readFile(await download.path()) };
 }
 
-/** The files of the interface, built once for all tests of a worker. */
-let builtFace: Promise<ReadonlyMap<string, Buffer>> | undefined;
+/** The files of the UI, built once for all tests of a worker. */
+let builtUi: Promise<ReadonlyMap<string, Buffer>> | undefined;
 
-async function faceFiles(): Promise<ReadonlyMap<string, Buffer>> {
+async function buildUiFiles(): Promise<ReadonlyMap<string, Buffer>> {
   const root = await mkdtemp(join(tmpdir(), 'barque-face-'));
   try {
     await buildRenderer(join(root, 'face'));
@@ -77,21 +80,21 @@ async function faceFiles(): Promise<ReadonlyMap<string, Buffer>> {
   }
 }
 
-/** The whole product in a browser: the built interface, the web server, and an engine with its own directories. */
+/** Opens the whole product in a browser: the built UI, the web server, and an engine with temporary directories. */
 export async function openFace(executablePath: string): Promise<OpenFace> {
-  const face = await (builtFace ??= faceFiles());
+  const files = await (builtUi ??= buildUiFiles());
   const root = await mkdtemp(join(tmpdir(), 'barque-e2e-'));
   const engine = openEngine({ home: join(root, 'home'), config: join(root, 'config'), host: 'web', version: '0.0.0' });
-  const web = await serveWeb(engine.api, { face, port: 0 });
+  const web = await serveWeb(engine.api, { face: files, port: 0 });
   const browser = await launch(executablePath);
   const page = await newPage(browser);
-  const complaints = complaintsOf(page);
+  const pageErrors = complaintsOf(page);
   await page.goto(web.address);
   return {
     page,
     api: engine.api,
     address: web.address,
-    complaints,
+    complaints: pageErrors,
     close: async () => {
       await browser.close();
       await engine.close();
@@ -120,21 +123,21 @@ export async function seriousFaults(page: Page): Promise<string[]> {
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ html }) => html.slice(0, 120)).join(' | ')}`);
 }
 
-let layout: Promise<string> | undefined;
+let layoutScript: Promise<string> | undefined;
 
-/** Layout problems on the present page, one line each, from test/face/misfits. */
+/** Layout problems on the current page, one line each, from test/face/misfits. */
 export async function misfits(page: Page): Promise<string[]> {
-  layout ??= bundled('test/face/misfits.ts', 'layout');
-  return page.evaluate<string[]>(`${await layout}; layout.misfits()`);
+  layoutScript ??= bundleModule('test/face/misfits.ts', 'layout');
+  return page.evaluate<string[]>(`${await layoutScript}; layout.misfits()`);
 }
 
 /** The compiled code of a module, which a page can use under a global name. */
-async function bundled(path: string, globalName: string): Promise<string> {
+async function bundleModule(path: string, globalName: string): Promise<string> {
   const { outputFiles } = await build({ entryPoints: [path], bundle: true, write: false, format: 'iife', globalName });
   return outputFiles[0]?.text ?? '';
 }
 
-/** In an order that needs one switch from each to the next, and ends as tests begin. */
+/** Ordered so that each needs one switch, ending with the default that tests start with. */
 const variants = [
   ['zh', 'light'],
   ['zh', 'dark'],
@@ -143,8 +146,8 @@ const variants = [
 ] as const;
 const languageNames = { zh: '中文', en: 'English' } as const;
 
-/** Brings a page to rest as a screenshot does: fonts are loaded, the last change is drawn, and transitions are at their end. */
-const atRest = `(async () => {
+/** Settles the page as a screenshot does: fonts are loaded, the last change is painted, and transitions have finished. */
+const settleScript = `(async () => {
   await document.fonts.ready;
   for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
   for (const animation of document.getAnimations())
@@ -152,36 +155,36 @@ const atRest = `(async () => {
 })()`;
 
 /**
- * Checks the layout of the present screen in both languages and both themes, and once in 4K; `settled` exists when the screen is
- * complete. Takes a picture in each language.
- * @param folder the subdirectory for the pictures
+ * Checks the current screen's layout in both languages and themes, and once in 4K, and takes a screenshot in each language.
+ * @param readySelector matches once the screen is complete
+ * @param folder the subdirectory for the screenshots
  */
-export async function photograph(page: Page, name: string, settled: string, folder = '.'): Promise<void> {
-  await mkdir(join(pictures, folder), { recursive: true });
-  await page.setViewportSize(small);
-  const misplaced: string[] = [];
-  const switchTo = async (wanted: string, control: Locator) => {
-    if ((await page.locator(wanted).count()) > 0) return;
+export async function photograph(page: Page, name: string, readySelector: string, folder = '.'): Promise<void> {
+  await mkdir(join(screenshotDir, folder), { recursive: true });
+  await page.setViewportSize(smallViewport);
+  const layoutProblems: string[] = [];
+  const switchTo = async (selector: string, control: Locator) => {
+    if ((await page.locator(selector).count()) > 0) return;
     await control.dispatchEvent('click');
-    await page.locator(wanted).waitFor();
+    await page.locator(selector).waitFor();
   };
-  const take = async (picture: string, isKept: boolean) => {
-    await page.locator(settled).first().waitFor();
-    if (isKept) await page.screenshot({ path: join(pictures, folder, `${picture}.png`), animations: 'disabled' });
-    else await page.evaluate(atRest);
-    misplaced.push(...(await misfits(page)).map((fault) => `${picture}: ${fault}`));
+  const capture = async (picture: string, shouldSave: boolean) => {
+    await page.locator(readySelector).first().waitFor();
+    if (shouldSave) await page.screenshot({ path: join(screenshotDir, folder, `${picture}.png`), animations: 'disabled' });
+    else await page.evaluate(settleScript);
+    layoutProblems.push(...(await misfits(page)).map((fault) => `${picture}: ${fault}`));
   };
   for (const [language, theme] of variants) {
     // as events, because an open dialog blocks the pointer
     await switchTo(`html[lang^=${language}]`, page.locator('.header label', { hasText: languageNames[language] }));
     await switchTo(`html[data-mantine-color-scheme=${theme}]`, page.locator('.header .end button'));
     const variant = `${language}-${theme}`;
-    await take(`${name}-${variant}`, allPictures || theme === 'light');
-    for (const size of allPictures ? [middle, large] : variant === 'en-light' ? [large] : []) {
+    await capture(`${name}-${variant}`, allPictures || theme === 'light');
+    for (const size of allPictures ? [mediumViewport, largeViewport] : variant === 'en-light' ? [largeViewport] : []) {
       await page.setViewportSize(size);
-      await take(`${name}-${variant}-${size.width}`, allPictures);
+      await capture(`${name}-${variant}-${size.width}`, allPictures);
     }
-    await page.setViewportSize(small);
+    await page.setViewportSize(smallViewport);
   }
-  expect(misplaced).toEqual([]);
+  expect(layoutProblems).toEqual([]);
 }

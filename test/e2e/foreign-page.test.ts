@@ -20,17 +20,17 @@ const originOf = (server: Server) => {
 };
 
 describe.skipIf(browser === undefined)('requests from a real page of another origin (needs chromium)', () => {
-  let face: OpenFace;
-  let own: URL;
+  let ui: OpenFace;
+  let uiUrl: URL;
   let token: string;
   let foreign: Server;
   let other: Browser;
   let page: Page;
   beforeAll(async () => {
-    face = await openFace(browser ?? '');
-    await face.page.getByRole('heading', { level: 1 }).waitFor();
-    own = new URL(face.page.url());
-    token = await face.page.evaluate<string>("sessionStorage.getItem('barque-token')");
+    ui = await openFace(browser ?? '');
+    await ui.page.getByRole('heading', { level: 1 }).waitFor();
+    uiUrl = new URL(ui.page.url());
+    token = await ui.page.evaluate<string>("sessionStorage.getItem('barque-token')");
     foreign = await serveForeign();
     // a foreign name that resolves to this machine, as in DNS rebinding
     other = await launch(browser ?? '', ['--host-resolver-rules=MAP rebound.example 127.0.0.1']);
@@ -40,56 +40,56 @@ describe.skipIf(browser === undefined)('requests from a real page of another ori
   afterAll(async () => {
     await other.close();
     foreign.close();
-    await face.close();
+    await ui.close();
   });
 
   /** Whether a page can open a WebSocket to the engine. */
-  const connects = (from: Page, with_: string, host = own.host) =>
+  const canConnect = (from: Page, accessToken: string, host = uiUrl.host) =>
     from.evaluate<boolean>(`new Promise((resolve) => {
-      const socket = new WebSocket('ws://${host}/engine', ['barque', '${with_}']);
+      const socket = new WebSocket('ws://${host}/engine', ['barque', '${accessToken}']);
       socket.onopen = () => resolve(true);
       socket.onerror = () => resolve(false);
     })`);
 
-  test('the own page can open a WebSocket with the token, and not without it', async () => {
-    expect(await connects(face.page, token)).toBe(true);
-    expect(await connects(face.page, 'none')).toBe(false);
-    expect(await connects(face.page, `${token.slice(1)}A`)).toBe(false);
+  test('the UI’s own page can open a WebSocket with the token, but not without it', async () => {
+    expect(await canConnect(ui.page, token)).toBe(true);
+    expect(await canConnect(ui.page, 'none')).toBe(false);
+    expect(await canConnect(ui.page, `${token.slice(1)}A`)).toBe(false);
   });
 
-  test('a tab without the token says so in its language, and takes the printed address', async () => {
+  test('a tab without the token reports that in its language, and accepts the printed URL', async () => {
     const tab = await other.newPage({ locale: 'zh-CN' });
-    await tab.goto(own.origin);
+    await tab.goto(uiUrl.origin);
     await tab.getByRole('heading', { name: '此标签页无权访问 Barque' }).waitFor();
-    await tab.getByRole('textbox').fill(face.address);
+    await tab.getByRole('textbox').fill(ui.address);
     await tab.keyboard.press('Enter');
     await tab.getByRole('heading', { name: '离线部署 Kubernetes' }).waitFor();
     await tab.close();
   });
 
-  test('another page cannot, even with the token, under any name of this machine', async () => {
-    expect(await connects(page, token)).toBe(false);
-    expect(await connects(page, token, `localhost:${own.port}`)).toBe(false);
-    expect(await connects(page, token, `rebound.example:${own.port}`)).toBe(false);
+  test('another origin cannot open a WebSocket, even with the token, under any host name', async () => {
+    expect(await canConnect(page, token)).toBe(false);
+    expect(await canConnect(page, token, `localhost:${uiUrl.port}`)).toBe(false);
+    expect(await canConnect(page, token, `rebound.example:${uiUrl.port}`)).toBe(false);
   });
 
-  test('another page can neither read the interface nor embed it in a frame', async () => {
-    const read = await page.evaluate(`fetch('${own.origin}/').then(() => 'read', () => 'refused')`);
+  test('another origin can neither read the UI nor embed it in a frame', async () => {
+    const read = await page.evaluate(`fetch('${uiUrl.origin}/').then(() => 'read', () => 'refused')`);
     expect(read).toBe('refused');
     await page.evaluate(`new Promise((resolve) => {
       const frame = document.createElement('iframe');
-      frame.src = '${own.origin}/';
+      frame.src = '${uiUrl.origin}/';
       frame.onload = resolve;
       document.body.append(frame);
     })`);
     const framed = page.frames().find((frame) => frame !== page.mainFrame());
-    expect(framed?.url()).not.toContain(own.origin);
+    expect(framed?.url()).not.toContain(uiUrl.origin);
   });
 
-  test('a foreign name that resolves to this address is refused', async () => {
+  test('a DNS rebinding name that resolves to loopback is refused', async () => {
     const rebound = await other.newPage();
     const answered = rebound.waitForEvent('response');
-    await rebound.goto(`http://rebound.example:${own.port}/`).catch(() => undefined);
+    await rebound.goto(`http://rebound.example:${uiUrl.port}/`).catch(() => undefined);
     expect((await answered).status()).toBe(403);
     await rebound.close();
   });

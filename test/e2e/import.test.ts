@@ -6,8 +6,8 @@ import { practise } from './walk.ts';
 const browser = await provideBrowser();
 const minute = 60_000;
 
-/** What a kubeasz file has that is taken, and much that is not. */
-const list = `[etcd]
+/** A kubeasz inventory with importable entries, and many that are skipped. */
+const inventory = `[etcd]
 192.0.2.11
 [kube_master]
 192.0.2.11 k8s_nodename='cp-01'
@@ -30,7 +30,7 @@ describe.skipIf(browser === undefined)('the node table with the mouse (needs chr
   test(
     'keeps what was typed when another cell or a field outside is clicked',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '1', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Nodes/ }).click();
@@ -45,7 +45,7 @@ describe.skipIf(browser === undefined)('the node table with the mouse (needs chr
         await page.keyboard.type('7');
         await expect.poll(() => cell('address').innerText()).toBe('192.0.2.9');
         expect(await outside.inputValue()).toContain('7');
-        expect(complaints).toEqual([]);
+        expect(pageErrors).toEqual([]);
       } finally {
         await close();
       }
@@ -56,9 +56,9 @@ describe.skipIf(browser === undefined)('the node table with the mouse (needs chr
 
 describe.skipIf(browser === undefined)('importing nodes (needs chromium)', () => {
   test(
-    'what is taken stands beside what is not, in both languages; what is no list cannot be added',
+    'previews imported and skipped entries side by side in both languages, and rejects input that is not a node list',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '1', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Nodes/ }).click();
@@ -69,14 +69,14 @@ describe.skipIf(browser === undefined)('importing nodes (needs chromium)', () =>
         await text.fill('$ANSIBLE_VAULT;1.1;AES256\n6231\n');
         await dialog.getByText('a file that ansible-vault has encrypted').waitFor();
         expect(await dialog.locator('.dialog-actions button').last().isDisabled()).toBe(true);
-        await text.fill(list);
+        await text.fill(inventory);
         await dialog.getByText('This is a kubeasz hosts file.').waitFor();
         await dialog.locator('.not-taken').getByText('192.0.2.41').waitFor();
         await photograph(page, 'import', '.not-taken');
         expect(await seriousFaults(page)).toEqual([]);
         await dialog.getByRole('button', { name: 'Add 2 nodes' }).click();
         await page.getByText('worker-01').first().waitFor();
-        expect(complaints).toEqual([]);
+        expect(pageErrors).toEqual([]);
       } finally {
         await close();
       }

@@ -9,17 +9,17 @@ const browser = await provideBrowser();
 const minute = 60_000;
 
 /** More than the number of focusable elements on any screen. */
-const mostStops = 80;
+const maxTabStops = 80;
 /** The properties of an element that are used here. */
-interface Drawn {
+interface DomElement {
   readonly ownerDocument: {
     readonly activeElement: unknown;
-    readonly defaultView: { readonly getComputedStyle: (of: Drawn) => Readonly<Record<string, string>> };
+    readonly defaultView: { readonly getComputedStyle: (element: DomElement) => Readonly<Record<string, string>> };
   };
 }
-const isFocused = (element: Drawn): boolean => element === element.ownerDocument.activeElement;
+const isFocused = (element: DomElement): boolean => element === element.ownerDocument.activeElement;
 /** The styles that show the focus. */
-const marks = (element: Drawn): string => {
+const focusStyles = (element: DomElement): string => {
   const style = element.ownerDocument.defaultView.getComputedStyle(element);
   return ['outlineStyle', 'outlineWidth', 'outlineColor', 'boxShadow', 'borderColor'].map((name) => style[name]).join(' ');
 };
@@ -29,11 +29,11 @@ async function tabTo(page: Page, target: Locator, marked = target): Promise<void
   await target.waitFor();
   // a dialog focuses its main control
   if (await target.evaluate(isFocused)) return;
-  const unfocused = await marked.evaluate(marks);
-  for (let stop = 0; stop < mostStops; stop++) {
+  const unfocused = await marked.evaluate(focusStyles);
+  for (let stop = 0; stop < maxTabStops; stop++) {
     await page.keyboard.press('Tab');
     if (!(await target.evaluate(isFocused))) continue;
-    await expect.poll(() => marked.evaluate(marks)).not.toBe(unfocused);
+    await expect.poll(() => marked.evaluate(focusStyles)).not.toBe(unfocused);
     return;
   }
   throw new Error(`the Tab key does not lead to ${String(target)}`);
@@ -68,23 +68,23 @@ async function editNodes(page: Page): Promise<void> {
   await page.locator('[role=dialog] textarea:focus').waitFor();
   await page.keyboard.insertText('[kube_node]\ndb-8 ansible_host=127.0.0.1 ansible_port=1 ip=10.90.9.9');
   await press(page, page.getByRole('button', { name: 'Add 1 node' }));
-  // nobody listens there; the failure must go with the row
+  // nothing listens on that port; undoing the row must clear the failure
   await row(/db-8.*failed/).waitFor();
   await press(page, page.getByRole('button', { name: 'Undo' }));
   await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
 }
 
-describe.skipIf(browser === undefined)('the interface without a mouse (needs chromium)', () => {
-  let face: OpenFace;
+describe.skipIf(browser === undefined)('the UI without a mouse (needs chromium)', () => {
+  let ui: OpenFace;
   beforeAll(async () => {
-    face = await openFace(browser ?? '');
+    ui = await openFace(browser ?? '');
   }, minute);
-  afterAll(() => face.close());
+  afterAll(() => ui.close());
 
   test(
-    'can be used with the keyboard alone, from the first screen through a practice deployment to the hand-over and the status',
+    'works by keyboard alone, from the welcome page through a practice deployment to the handover and the overview',
     async () => {
-      const { page } = face;
+      const { page } = ui;
       const announced = await listen(page);
       await press(page, page.getByRole('link', { name: 'Start practice' }));
       await page.getByRole('heading', { name: 'Practice mode' }).waitFor();
@@ -134,13 +134,13 @@ describe.skipIf(browser === undefined)('the interface without a mouse (needs chr
 
       await press(page, page.getByRole('link', { name: 'Overview', exact: true }));
       await page.locator('.seen-state .chip.ok').waitFor();
-      const again = page.getByRole('button', { name: /^(Check again|Cancel)$/ });
-      await press(page, again);
+      const refreshButton = page.getByRole('button', { name: /^(Check again|Cancel)$/ });
+      await press(page, refreshButton);
       // the button keeps the focus during the request, so it can be pressed again
       await page.getByRole('button', { name: 'Check again' }).waitFor();
-      expect(await again.evaluate(isFocused)).toBe(true);
-      const said = (await announced()).join('\n');
-      for (const news of [
+      expect(await refreshButton.evaluate(isFocused)).toBe(true);
+      const announcements = (await announced()).join('\n');
+      for (const pattern of [
         /Verified: every/,
         /5 of 5 connected/,
         /Address: An IPv4/,
@@ -149,8 +149,8 @@ describe.skipIf(browser === undefined)('the interface without a mouse (needs chr
         /0 of \d+ steps/,
         /healthy/,
       ])
-        expect(said).toMatch(news);
-      expect(face.complaints).toEqual([]);
+        expect(announcements).toMatch(pattern);
+      expect(ui.complaints).toEqual([]);
     },
     6 * minute,
   );

@@ -7,13 +7,13 @@ import { treeFaults } from './screen-reader.ts';
 const browser = await provideBrowser();
 
 describe.skipIf(browser === undefined)('detecting layout problems (needs chromium)', () => {
-  let opened: Browser;
+  let instance: Browser;
   beforeAll(async () => {
-    opened = await launch(browser ?? '');
+    instance = await launch(browser ?? '');
   });
-  afterAll(() => opened.close());
-  const seenIn = async (html: string) => {
-    const page = await newPage(opened);
+  afterAll(() => instance.close());
+  const layoutProblemsIn = async (html: string) => {
+    const page = await newPage(instance);
     try {
       await page.setContent(`<!doctype html><main style="font: 16px/1.5 sans-serif">${html}</main>`);
       return await misfits(page);
@@ -24,53 +24,50 @@ describe.skipIf(browser === undefined)('detecting layout problems (needs chromiu
   const ellipsis = 'display:block; width:80px; overflow:hidden; white-space:nowrap; text-overflow:ellipsis';
 
   test.each([
-    ['words on two lines', '<p>One line</p><p>and a second one</p>'],
-    [
-      'cut words that can be read elsewhere',
-      `<span style="${ellipsis}" title="A long name of a node">A long name of a node</span>`,
-    ],
-    ['what is scrolled to', '<div style="overflow:auto; width:80px; white-space:nowrap">A long name of a node</div>'],
-    ['a dialog over other words', '<p>Behind</p><div role="dialog" style="position:fixed; inset:0">Before</div>'],
+    ['text on two lines', '<p>One line</p><p>and a second one</p>'],
+    ['truncated text with a tooltip', `<span style="${ellipsis}" title="A long name of a node">A long name of a node</span>`],
+    ['scrollable overflow', '<div style="overflow:auto; width:80px; white-space:nowrap">A long name of a node</div>'],
+    ['a dialog over other text', '<p>Behind</p><div role="dialog" style="position:fixed; inset:0">Before</div>'],
   ])('reports nothing for %s', async (_, html) => {
-    expect(await seenIn(html)).toEqual([]);
+    expect(await layoutProblemsIn(html)).toEqual([]);
   });
 
   test.each([
-    ['words that are cut', `<span style="${ellipsis}">A long name of a node</span>`, 'cut: “A long name of a node”'],
+    ['truncated text', `<span style="${ellipsis}">A long name of a node</span>`, 'cut: “A long name of a node”'],
     [
-      'words over words',
+      'overlapping text',
       '<p style="margin:0; height:8px">The upper</p><p style="margin:0">The lower</p>',
       'over one another: “The upper” and “The lower”',
     ],
     ['a page that is too wide', '<p style="width:1500px">Wide</p>', 'the page is wider than the window'],
     [
-      'words beyond the window',
+      'text beyond the viewport',
       '<p style="position:absolute; left:1270px; white-space:nowrap">Further</p>',
       'beyond the window: “Further”',
     ],
     [
-      'words beyond their panel',
+      'text beyond its panel',
       '<section class="panel" style="width:80px; white-space:nowrap">A long name of a node</section>',
       'beyond its panel: “A long name of a node”',
     ],
     [
-      'two things to do first',
+      'two primary buttons',
       '<button class="mantine-Button-root" data-variant="filled">One</button> <button class="mantine-Button-root" data-variant="filled">Two</button>',
       'to be done first: “One”, “Two”',
     ],
-  ])('%s', async (_, html, fault) => {
-    expect(await seenIn(html)).toContain(fault);
+  ])('reports %s', async (_, html, fault) => {
+    expect(await layoutProblemsIn(html)).toContain(fault);
   });
 
-  test('reports what a screen reader cannot name', async () => {
-    const page = await newPage(opened);
+  test('reports controls without an accessible name', async () => {
+    const page = await newPage(instance);
     await page.setContent('<!doctype html><main><button>×</button><button aria-label="Close">×</button></main>');
     expect(await treeFaults(page)).toEqual(['button without a name: <button>×</button>', '0 titles and 1 main parts']);
     await page.close();
   });
 
   test('reports a layout that is too wide', async () => {
-    const page = await newPage(opened);
+    const page = await newPage(instance);
     await page.setViewportSize({ width: 3840, height: 2160 });
     await page.setContent('<!doctype html><main><span>Left</span><span style="float: right">Right</span></main>');
     expect(await misfits(page)).toEqual([expect.stringMatching(/^a column 38\d\d px wide$/)]);

@@ -20,29 +20,29 @@ const minute = 60_000;
 describe.skipIf(browser === undefined)('building a bundle in a browser (needs chromium)', () => {
   let dir: string;
   let internet: TestServer;
-  let face: OpenFace;
+  let ui: OpenFace;
   beforeAll(async () => {
     dir = await mkdtemp(join(tmpdir(), 'barque-make-'));
     vi.stubEnv('XDG_CACHE_HOME', join(dir, 'cache'));
     vi.stubEnv('BARQUE_TRUSTED_KEYS', join(dir, 'trusted-keys'));
     internet = await startServer();
     await publishAll(internet, '1.34.4');
-    face = await openFace(browser ?? '');
+    ui = await openFace(browser ?? '');
   }, minute);
   afterAll(async () => {
-    await face.close();
+    await ui.close();
     await internet.close();
     vi.unstubAllEnvs();
     await rm(dir, { recursive: true });
   });
 
   test(
-    'gives a signed and verified file, also after it was cancelled, viewed in a new window and continued',
+    'produces a signed and verified file, even after a reload, a cancellation and a resume',
     async () => {
-      const { page } = face;
+      const { page } = ui;
       const faults: string[] = [];
-      const each = async (screen: string, settled: string) => {
-        await photograph(page, screen, settled);
+      const checkScreen = async (screen: string, readySelector: string) => {
+        await photograph(page, screen, readySelector);
         faults.push(...(await seriousFaults(page)).map((fault) => `${screen}: ${fault}`));
       };
       await page.getByRole('link', { name: /Make a bundle/ }).click();
@@ -56,18 +56,18 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('button', { name: 'Create a key pair' }).click();
       await page.getByText('Give the second one').waitFor();
       await page.getByRole('textbox', { name: 'Mirrors' }).fill(mirrorsTo(internet).join('\n'));
-      // who looks something up elsewhere types nothing twice
+      // the form keeps its input while another page is visited
       await page.getByRole('link', { name: 'Back' }).click();
       await page.getByRole('link', { name: /Make a bundle/ }).click();
       expect(await page.getByRole('textbox', { name: 'File', exact: true }).inputValue()).toBe(join(dir, 'site.barque'));
-      await each('make-package', '.fields');
+      await checkScreen('make-package', '.fields');
 
       await page.getByText(/^Roughly 600 MB to download.*about 4 minutes/).waitFor();
 
       // downloads that fail for one reason share a card, and the page has no second scroll bar
       internet.handler = (_, response) => response.writeHead(404).end().writableEnded;
       await page.getByRole('button', { name: 'Make the bundle' }).click();
-      await each('make-package-failed', '.problem');
+      await checkScreen('make-package-failed', '.problem');
       const cards = await page.locator('.problem h3').allInnerTexts();
       expect(cards).toEqual([...new Set(cards)]);
       expect(await page.evaluate('document.documentElement.scrollHeight - innerHeight')).toBe(0);
@@ -78,14 +78,14 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByText('Downloading').waitFor();
       await page.reload();
       await page.getByText('Downloading').waitFor();
-      await each('make-package-going-on', '.verification');
+      await checkScreen('make-package-going-on', '.verification');
       await page.getByRole('button', { name: 'Stop' }).click();
       await page.getByText('Stopped. Finished downloads are kept.').waitFor();
       internet.handler = undefined;
 
       await page.getByRole('button', { name: 'Resume' }).click();
       await page.getByText('The bundle is finished and verified').waitFor();
-      await each('make-package-made', '.facts');
+      await checkScreen('make-package-made', '.facts');
       const bundle = await openBundle(join(dir, 'site.barque'), new AbortController().signal);
       await bundle.close();
       expect(bundle.manifest.kubernetes).toBe('1.34.4');
@@ -105,27 +105,27 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await page.getByRole('button', { name: 'site.barque' }).click();
       await page.getByText('Verified: every file').waitFor();
       await page.getByText('not trusted', { exact: true }).waitFor();
-      await each('package-untrusted', '.signer');
+      await checkScreen('package-untrusted', '.signer');
       await page.getByRole('button', { name: 'Trust this key…' }).click();
       const dialog = page.getByRole('dialog');
       await dialog.getByText(signer).waitFor();
-      const trusting = dialog.getByRole('button', { name: 'Trust', exact: true });
-      expect(await trusting.isDisabled()).toBe(true);
+      const trustButton = dialog.getByRole('button', { name: 'Trust', exact: true });
+      expect(await trustButton.isDisabled()).toBe(true);
       await dialog.getByRole('checkbox').check();
-      await each('package-trusting', '[role=dialog]');
-      await trusting.click();
+      await checkScreen('package-trusting', '[role=dialog]');
+      await trustButton.click();
       await page.getByText('trusted', { exact: true }).waitFor();
-      await each('package-trusted', '.signer');
+      await checkScreen('package-trusted', '.signer');
       await page.getByRole('button', { name: 'Trusted keys…' }).click();
       await dialog.getByText(signer).waitFor();
-      await each('package-trusted-keys', '[role=dialog]');
+      await checkScreen('package-trusted-keys', '[role=dialog]');
       await dialog.getByRole('button', { name: `No longer trust ${signer}` }).click();
       await dialog.getByText('No key yet').waitFor();
       await dialog.getByRole('button', { name: 'Close' }).click();
       await page.getByText('not trusted', { exact: true }).waitFor();
       await page.locator('.rail a[href$="/package"][data-state=attention]').waitFor();
 
-      // the checks tell of it, and there somebody can accept it
+      // the checks report the untrusted key, and it can be accepted there
       await page.getByRole('link', { name: /^Barque/ }).click();
       await practise(page, { masters: '1', workers: '0', speed: 'Fifty times as fast' });
       await page.locator('.rail a[href$="/package"]').click();
@@ -143,13 +143,13 @@ describe.skipIf(browser === undefined)('building a bundle in a browser (needs ch
       await dialog.getByLabel('Reason').fill('made here');
       await dialog.getByRole('button', { name: 'Accept' }).click();
       await page.locator('.rail a[href$="/package"][data-state=done]').waitFor();
-      // the engine no longer refuses it for that, only for being no practice package
+      // the engine now refuses it only because it is not a practice bundle
       await page.locator('.rail a[href$="/confirm"]').click();
       await page.getByRole('heading', { level: 1, name: 'Confirm' }).waitFor();
       await page.getByRole('article').filter({ hasText: 'check.practice' }).waitFor();
       await card.waitFor({ state: 'detached' });
       expect(faults).toEqual([]);
-      expect(face.complaints).toEqual([]);
+      expect(ui.complaints).toEqual([]);
     },
     6 * minute,
   );

@@ -3,22 +3,22 @@ import { secretServiceHere } from '../desktop/secret-service.ts';
 import { installPackages } from '../lab/needs.ts';
 
 /** If these cannot be installed, the tests that need them are skipped. */
-const tryPackages = (packages: readonly string[]) => installPackages(packages).catch(() => undefined);
+const tryInstall = (packages: readonly string[]) => installPackages(packages).catch(() => undefined);
 
 /** A browser on this machine, or undefined. */
 export const browserHere = (): string | undefined =>
   [process.env['BARQUE_BROWSER'], '/usr/bin/chromium', '/usr/bin/chromium-browser', '/usr/bin/google-chrome'].find(
     (path) => path && existsSync(path),
   );
-const fonts = ['/usr/share/fonts/truetype/wqy', '/usr/share/fonts/opentype/noto', '/usr/share/fonts/noto-cjk'];
+const fontDirs = ['/usr/share/fonts/truetype/wqy', '/usr/share/fonts/opentype/noto', '/usr/share/fonts/noto-cjk'];
 
 /** A browser on this machine, with Chinese fonts. Installed with apt if possible; otherwise undefined. */
 export async function provideBrowser(): Promise<string | undefined> {
-  const lacking = [
+  const missing = [
     ...(browserHere() === undefined ? ['chromium'] : []),
-    ...(process.platform === 'linux' && !fonts.some((folder) => existsSync(folder)) ? ['fonts-wqy-zenhei'] : []),
+    ...(process.platform === 'linux' && !fontDirs.some((folder) => existsSync(folder)) ? ['fonts-wqy-zenhei'] : []),
   ];
-  if (lacking.length > 0) await tryPackages(lacking);
+  if (missing.length > 0) await tryInstall(missing);
   return browserHere();
 }
 
@@ -29,6 +29,6 @@ export async function setup(): Promise<void> {
 
 /** Whether a desktop's secret service is available (GNOME's keyring and a session bus). Installed like the browser. */
 export async function provideSecretService(): Promise<boolean> {
-  if (!secretServiceHere()) await tryPackages(['dbus', 'gnome-keyring']);
+  if (!secretServiceHere()) await tryInstall(['dbus', 'gnome-keyring']);
   return secretServiceHere();
 }

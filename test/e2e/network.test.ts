@@ -8,9 +8,9 @@ const browser = await provideBrowser();
 const minute = 60_000;
 
 /** A field, the text that is typed, and the message beside it in both languages; none if the text is valid. */
-type Typed = readonly [field: string, typed: string, english: string, chinese: string];
+type InvalidInput = readonly [field: string, typed: string, english: string, chinese: string];
 
-const first: readonly Typed[] = [
+const formatErrors: readonly InvalidInput[] = [
   ['endpoint.address', '１０．９０．０．１１：６４４３', 'Leave out “:6443”', '请去掉“:6443”'],
   ['endpoint.name', 'API.corp', 'No capital letters', '不能使用大写字母'],
   ['endpoint.port', '0', 'from 1 to 65535', '1 到 65535'],
@@ -23,17 +23,17 @@ const first: readonly Typed[] = [
   ['network.nodePorts', '32767-30000', 'The smaller number comes first', '从小到大'],
   ['network.dnsDomain', 'a_b', 'A name may have', '名称只能包含'],
 ];
-const second: readonly Typed[] = [
+const conflicts: readonly InvalidInput[] = [
   ['endpoint.address', '10.90.0.11', 'A node has this address', '该地址属于某个节点'],
   ['endpoint.port', '３０００１', 'Port 30001 of the API is in the range of NodePorts', 'API 端口 30001 位于 NodePort'],
   ['network.podSubnet', '10.96.0.0/16', 'overlap', '重叠'],
   ['storage.root', '/', 'not the root of the file system', '不能使用根目录'],
 ];
-const third: readonly Typed[] = [
+const subnetErrors: readonly InvalidInput[] = [
   ['endpoint.address', '192.168.77.5', 'is not in the network of the host', '不在该主机网卡所在的网络'],
   ['network.podSubnet', '10.90.0.0/16', 'is in this network', '位于该网段内'],
 ];
-const understood: readonly (readonly [field: string, typed: string])[] = [
+const validInputs: readonly (readonly [field: string, typed: string])[] = [
   ['endpoint.address', '１０．９０．０．１０'],
   ['endpoint.name', ''],
   ['endpoint.port', '６４４３'],
@@ -48,9 +48,9 @@ const understood: readonly (readonly [field: string, typed: string])[] = [
 ];
 
 const field = (page: Page, name: string) => page.locator(`[data-field="${name}"]`);
-const beside = (page: Page, name: string) => field(page, name).locator('xpath=../..');
+const fieldWrapper = (page: Page, name: string) => field(page, name).locator('xpath=../..');
 
-async function inLanguage(page: Page, language: 'English' | '中文'): Promise<void> {
+async function switchLanguage(page: Page, language: 'English' | '中文'): Promise<void> {
   await page.locator('.header label', { hasText: language }).click();
   await page.locator(`html[lang^=${language === 'English' ? 'en' : 'zh'}]`).waitFor();
 }
@@ -59,62 +59,62 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
   test(
     'shows errors beside their fields in both languages, keeps all input, and understands Chinese input methods',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         await page.getByRole('heading', { level: 1, name: 'Cluster settings' }).waitFor();
         await choose(page, 'Time source', 'NTP servers');
         await page.locator('details.advanced summary').click();
-        const type = async (typed: readonly (readonly [string, string, ...string[]])[]) => {
-          for (const [name, text] of typed) await field(page, name).fill(text);
+        const fillFields = async (inputs: readonly (readonly [string, string, ...string[]])[]) => {
+          for (const [name, text] of inputs) await field(page, name).fill(text);
         };
-        const told = async (typed: readonly Typed[]) => {
-          for (const [name, , english] of typed) await beside(page, name).getByText(english).waitFor();
-          await inLanguage(page, '中文');
-          for (const [name, , , chinese] of typed) await beside(page, name).getByText(chinese).waitFor();
-          await inLanguage(page, 'English');
+        const expectErrors = async (inputs: readonly InvalidInput[]) => {
+          for (const [name, , english] of inputs) await fieldWrapper(page, name).getByText(english).waitFor();
+          await switchLanguage(page, '中文');
+          for (const [name, , , chinese] of inputs) await fieldWrapper(page, name).getByText(chinese).waitFor();
+          await switchLanguage(page, 'English');
         };
-        await type(first);
-        await told(first);
-        await page.getByText(`${first.length} fields need attention`).waitFor();
+        await fillFields(formatErrors);
+        await expectErrors(formatErrors);
+        await page.getByText(`${formatErrors.length} fields need attention`).waitFor();
         await page.locator('.rail a[href$="/network"][data-state=attention]').waitFor();
         await page.getByText('Saved', { exact: true }).waitFor();
         await page.reload();
-        for (const [name, text] of first) await expect.poll(() => field(page, name).inputValue()).toBe(text);
-        await told(first);
+        for (const [name, text] of formatErrors) await expect.poll(() => field(page, name).inputValue()).toBe(text);
+        await expectErrors(formatErrors);
         await photograph(page, 'network-wrong', '.screen h1');
         await field(page, 'network.nodePorts').scrollIntoViewIfNeeded();
         await photograph(page, 'network-wrong-advanced', '.screen h1');
         expect(await seriousFaults(page)).toEqual([]);
 
-        await type(understood);
-        await type(second);
-        await told(second);
-        await type(understood);
+        await fillFields(validInputs);
+        await fillFields(conflicts);
+        await expectErrors(conflicts);
+        await fillFields(validInputs);
         await page
           .getByText(/needs? attention$/)
           .first()
           .waitFor({ state: 'detached' });
-        await type(third);
+        await fillFields(subnetErrors);
         await page.getByText('Saved', { exact: true }).waitFor();
-        await told(third.slice(1));
+        await expectErrors(subnetErrors.slice(1));
 
         // findings of the hosts appear here too
-        await type(understood);
+        await fillFields(validInputs);
         await page.locator('.rail a[href$="/nodes"]').click();
         await page.getByRole('button', { name: /^Connect/ }).click();
         await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
         await page.getByRole('link', { name: /Cluster settings/ }).click();
-        await type(third.slice(0, 1));
-        await told(third.slice(0, 1));
-        await type(understood.slice(0, 1));
+        await fillFields(subnetErrors.slice(0, 1));
+        await expectErrors(subnetErrors.slice(0, 1));
+        await fillFields(validInputs.slice(0, 1));
         await page.locator('.rail a[href$="/network"][data-state=done]').waitFor();
 
         // a link to a collapsed field opens and focuses it
         await page.evaluate("window.location.hash += '/network.dnsDomain'");
         await page.locator('[data-field="network.dnsDomain"]:focus').waitFor();
-        expect(complaints).toEqual([]);
+        expect(pageErrors).toEqual([]);
       } finally {
         await close();
       }
@@ -123,20 +123,20 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
   );
 
   test(
-    'LVS asks for its directors, and refuses a node as one',
+    'LVS requires directors, and rejects a node as a director',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
         await field(page, 'endpoint.kind').getByText('LVS').click();
-        for (const [typed, message] of [
+        for (const [text, message] of [
           ['10.90.0.3, 10.90.0.300', 'An IPv4 address has four'],
           ['10.90.0.3, 10.90.0.11', '10.90.0.11'],
           ['', 'LVS needs directors'],
         ] as const) {
-          await field(page, 'endpoint.directors').fill(typed);
-          await beside(page, 'endpoint.directors').getByText(message).waitFor();
+          await field(page, 'endpoint.directors').fill(text);
+          await fieldWrapper(page, 'endpoint.directors').getByText(message).waitFor();
         }
         await field(page, 'endpoint.directors').fill('10.90.0.3，10.90.0.4');
         await page
@@ -150,7 +150,7 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
         await page.locator('.rail a[href$="/nodes"][data-state=done]').waitFor();
         await page.locator('.rail a[href$="/confirm"]').click();
         await page.getByText('A practice cluster cannot use LVS').waitFor();
-        expect(complaints).toEqual([]);
+        expect(pageErrors).toEqual([]);
       } finally {
         await close();
       }
@@ -159,25 +159,25 @@ describe.skipIf(browser === undefined)('the network screen (needs chromium)', ()
   );
 
   test(
-    'offers the renewal by the masters for short terms, and says when it cannot work',
+    'offers automatic certificate renewal for short validity periods, and reports when the period is too short',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
-        const box = page.getByLabel('The masters renew their certificates by themselves');
-        expect(await box.isChecked()).toBe(true);
-        await box.uncheck();
+        const autoRenew = page.getByLabel('The masters renew their certificates by themselves');
+        expect(await autoRenew.isChecked()).toBe(true);
+        await autoRenew.uncheck();
         await page.getByText('10 years', { exact: true }).click();
-        await box.waitFor({ state: 'detached' });
+        await autoRenew.waitFor({ state: 'detached' });
         await page.getByText('1 year', { exact: true }).click();
-        await box.check();
+        await autoRenew.check();
         await page.locator('details.advanced summary').click();
         await field(page, 'certificates.leaves').fill('7');
         await page.getByText('valid for less than 30 days').waitFor();
-        await box.uncheck();
+        await autoRenew.uncheck();
         await page.getByText('valid for less than 30 days').waitFor({ state: 'detached' });
-        expect(complaints).toEqual([]);
+        expect(pageErrors).toEqual([]);
       } finally {
         await close();
       }

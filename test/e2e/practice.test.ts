@@ -25,20 +25,20 @@ import { buildWebHost, startWebHost } from './web-process.ts';
 const browser = await provideBrowser();
 const minute = 60_000;
 
-describe.skipIf(browser === undefined)('the interface in a browser, in practice (needs chromium)', () => {
+describe.skipIf(browser === undefined)('the browser UI in practice mode (needs chromium)', () => {
   test(
-    'works from the first click to the report, with pictures of every screen and without serious accessibility problems',
+    'works from the first click to the report, with screenshots of every screen and without serious accessibility problems',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
       try {
         const faults: string[] = [];
-        const look: Look = async (screen, settled) => {
-          await photograph(page, screen, settled);
+        const checkScreen: Look = async (screen, readySelector) => {
+          await photograph(page, screen, readySelector);
           faults.push(...(await seriousFaults(page)).map((fault) => `${screen}: ${fault}`));
         };
-        await walk({ page, saved: (click) => savedBy(page, click) }, { speed: 'Ten times as fast' }, look);
+        await walk({ page, saved: (click) => savedBy(page, click) }, { speed: 'Ten times as fast' }, checkScreen);
         expect(faults).toEqual([]);
-        expect(complaints).toEqual([]);
+        expect(pageErrors).toEqual([]);
       } finally {
         await close();
       }
@@ -87,30 +87,30 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
   );
 
   test(
-    'reports a lost engine without other errors, and shows the run again at the printed address',
+    'reports a disconnected engine without other errors, and shows the run again at the printed URL',
     async () => {
       const { page, address, close } = await openFace(browser ?? '');
       try {
-        const lines: WebSocketRoute[] = [];
-        await page.routeWebSocket(/\/engine$/, (line) => {
-          line.connectToServer();
-          lines.push(line);
+        const sockets: WebSocketRoute[] = [];
+        await page.routeWebSocket(/\/engine$/, (socket) => {
+          socket.connectToServer();
+          sockets.push(socket);
         });
         await page.reload();
         const before = await beginAndPause(page);
         await page.context().setOffline(true);
-        await lines.at(-1)?.close();
+        await sockets.at(-1)?.close();
         await expectLost(page);
         await page.context().setOffline(false);
         await page.goto('about:blank');
         await page.goto(address);
         await page.getByRole('link', { name: 'Open the run' }).click();
         await expectPaused(page, before);
-        // a page that asks for nothing notices it too
+        // a page that sends no requests notices it too
         await page.getByRole('link', { name: /^Barque/ }).click();
         await page.getByRole('link', { name: /^Handbook/ }).click();
         await page.locator('.chapter').waitFor();
-        await lines.at(-1)?.close();
+        await sockets.at(-1)?.close();
         await page
           .getByRole('alert', { name: 'No connection to Barque' })
           .getByText('Open the address that Barque prints')
@@ -126,12 +126,12 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
     'shows the run again after a reload, after closing the browser and after the web server was killed',
     async () => {
       const folder = await mkdtemp(join(tmpdir(), 'barque-back-'));
-      const program = join(folder, 'program');
+      const programDir = join(folder, 'program');
       const folders = { home: join(folder, 'home'), config: join(folder, 'config') };
-      await buildWebHost(program);
-      let web = await startWebHost(program, folders);
+      await buildWebHost(programDir);
+      let web = await startWebHost(programDir, folders);
       const browsers = [await launch(browser ?? '')];
-      const another = async () => {
+      const openNewBrowser = async () => {
         await browsers.at(-1)?.close();
         const opened = await launch(browser ?? '');
         browsers.push(opened);
@@ -140,7 +140,7 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
         return page;
       };
       try {
-        let page = await another();
+        let page = await openNewBrowser();
         const before = await beginAndPause(page);
         await page.reload();
         await expectPaused(page, before);
@@ -148,17 +148,17 @@ describe.skipIf(browser === undefined)('the interface in a browser, in practice 
         await expectPaused(page, before);
 
         // Another browser needs the access token, and then shows the run.
-        page = await another();
-        await lookAtPaused(page, (screen, settled) => photograph(page, screen, settled));
+        page = await openNewBrowser();
+        await lookAtPaused(page, (screen, readySelector) => photograph(page, screen, readySelector));
         await expectPaused(page, before);
 
         await goOn(page);
         await web.end('SIGKILL');
         await expectLost(page);
         await photograph(page, 'engine-gone', '.problem');
-        web = await startWebHost(program, folders);
-        page = await another();
-        await resumeInterrupted(page, before, (screen, settled) => photograph(page, screen, settled));
+        web = await startWebHost(programDir, folders);
+        page = await openNewBrowser();
+        await resumeInterrupted(page, before, (screen, readySelector) => photograph(page, screen, readySelector));
         await awaitHandOver(page);
       } finally {
         await browsers.at(-1)?.close();

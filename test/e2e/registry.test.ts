@@ -7,11 +7,11 @@ import { check, practise } from './walk.ts';
 const browser = await provideBrowser();
 const minute = 60_000;
 
-describe.skipIf(browser === undefined)('a registry, in practice (needs chromium)', () => {
+describe.skipIf(browser === undefined)('an external registry in practice mode (needs chromium)', () => {
   test(
-    'of the customer is entered, tested from every host and corrected; after a change it is tested again',
+    'is tested from every host, and tested again after each correction',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await page.getByRole('link', { name: /Cluster settings/ }).click();
@@ -59,7 +59,7 @@ describe.skipIf(browser === undefined)('a registry, in practice (needs chromium)
         await page.getByRole('link', { name: 'Checks' }).click();
         await page.getByRole('button', { name: 'Check the hosts' }).click();
         await check(page);
-        expect(complaints).toEqual([]);
+        expect(pageErrors).toEqual([]);
       } finally {
         await close();
       }

@@ -6,85 +6,82 @@ import { check, choose, confirm, finish, openPage, practise } from './walk.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
-/** The time limit for restarts on hosts, also on a busy machine. */
-const patience = { timeout: 3 * minute };
+/** The timeout for restarts on hosts, even on a busy machine. */
+const restartTimeout = { timeout: 3 * minute };
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 /** Scroll bars inside the page, without the page's own. */
-const scrolling = `[...document.querySelectorAll('.panel *')].filter((one) =>
+const nestedScrollBarsScript = `[...document.querySelectorAll('.panel *')].filter((one) =>
   one.scrollHeight > one.clientHeight + 1 && getComputedStyle(one).overflowY === 'auto').map((one) => one.className)`;
 
 /** Reads the certificates from the nodes. */
-async function look(page: Page): Promise<void> {
+async function readCertificates(page: Page): Promise<void> {
   await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
-  await page.getByRole('status').filter({ hasText: 'no problems' }).waitFor(patience);
+  await page.getByRole('status').filter({ hasText: 'no problems' }).waitFor(restartTimeout);
 }
 
-describe.skipIf(browser === undefined)(
-  'renewing certificates in practice, with the interface in a browser (needs chromium)',
-  () => {
-    test(
-      'shows beforehand what it will change; it can be cancelled after the first master and then continued to its end',
-      async () => {
-        const { page, complaints, close } = await openFace(browser ?? '');
-        try {
-          await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
-          await check(page);
-          await confirm(page);
-          await finish(page);
-          await openPage(page, 'Certificates');
-          await look(page);
-          await photograph(page, 'certificates-on-nodes', '.screen h2');
-          expect(await seriousFaults(page)).toEqual([]);
-          expect(await page.evaluate(scrolling)).toEqual([]);
+describe.skipIf(browser === undefined)('renewing certificates in practice mode (needs chromium)', () => {
+  test(
+    'previews its changes, and can be cancelled after the first master and then resumed',
+    async () => {
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      try {
+        await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
+        await check(page);
+        await confirm(page);
+        await finish(page);
+        await openPage(page, 'Certificates');
+        await readCertificates(page);
+        await photograph(page, 'certificates-on-nodes', '.screen h2');
+        expect(await seriousFaults(page)).toEqual([]);
+        expect(await page.evaluate(nestedScrollBarsScript)).toEqual([]);
 
-          await button(page, 'Renew now…').click();
-          const dialog = page.getByRole('dialog');
-          const rows = dialog.getByRole('table', { name: 'What will change' }).locator('tbody tr');
-          await expect.poll(() => rows.count()).toBe(3);
-          await photograph(page, 'renew', '[role=dialog] table');
-          expect(await seriousFaults(page)).toEqual([]);
-          await choose(page, 'Nodes', 'worker-1');
-          await expect.poll(() => rows.allInnerTexts()).toEqual([expect.stringMatching(/^worker-1\s+2\s+kubelet$/) as string]);
-          await dialog.getByRole('checkbox', { name: 'kubelets' }).uncheck();
-          await dialog.getByText('This selection renews nothing').waitFor();
-          expect(await button(page, 'Renew').isEnabled()).toBe(false);
-          await page.keyboard.press('Escape');
-          await dialog.waitFor({ state: 'hidden' });
+        await button(page, 'Renew now…').click();
+        const dialog = page.getByRole('dialog');
+        const rows = dialog.getByRole('table', { name: 'What will change' }).locator('tbody tr');
+        await expect.poll(() => rows.count()).toBe(3);
+        await photograph(page, 'renew', '[role=dialog] table');
+        expect(await seriousFaults(page)).toEqual([]);
+        await choose(page, 'Nodes', 'worker-1');
+        await expect.poll(() => rows.allInnerTexts()).toEqual([expect.stringMatching(/^worker-1\s+2\s+kubelet$/) as string]);
+        await dialog.getByRole('checkbox', { name: 'kubelets' }).uncheck();
+        await dialog.getByText('This selection renews nothing').waitFor();
+        expect(await button(page, 'Renew').isEnabled()).toBe(false);
+        await page.keyboard.press('Escape');
+        await dialog.waitFor({ state: 'hidden' });
 
-          await button(page, 'Renew now…').click();
-          await button(page, 'Renew').click();
-          await page.getByRole('heading', { name: 'Renewing certificates' }).waitFor(patience);
-          // the changes on the first master are completed before the cancellation takes effect
-          await page.getByRole('button', { name: 'Pause', exact: true }).click();
-          await page.getByText('Paused: running steps finish').waitFor(patience);
-          await photograph(page, 'renewing', '.matrix');
-          await button(page, 'Cancel the run').click();
-          await dialog.getByRole('button', { name: 'Cancel the run' }).click();
-          await page.getByRole('heading', { name: 'Renewal cancelled' }).waitFor(patience);
+        await button(page, 'Renew now…').click();
+        await button(page, 'Renew').click();
+        await page.getByRole('heading', { name: 'Renewing certificates' }).waitFor(restartTimeout);
+        // the changes on the first master are completed before the cancellation takes effect
+        await page.getByRole('button', { name: 'Pause', exact: true }).click();
+        await page.getByText('Paused: running steps finish').waitFor(restartTimeout);
+        await photograph(page, 'renewing', '.matrix');
+        await button(page, 'Cancel the run').click();
+        await dialog.getByRole('button', { name: 'Cancel the run' }).click();
+        await page.getByRole('heading', { name: 'Renewal cancelled' }).waitFor(restartTimeout);
 
-          // the cluster exists all the time
-          await page.getByRole('link', { name: /Hand-over/ }).click();
-          await button(page, 'Export').waitFor(patience);
-          await page.locator('.header a.name').click();
-          await page.locator('.banner.warn', { hasText: 'Renewal cancelled' }).waitFor(patience);
-          await openPage(page, 'Certificates');
-          await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
-          await page.getByText('is not finished').waitFor(patience);
-          await photograph(page, 'renewal-unfinished', '.banner.warn');
-          await button(page, 'Resume the renewal').click();
-          await dialog.getByRole('button', { name: 'Resume the renewal' }).click();
-          await page.getByRole('heading', { name: 'Certificates renewed' }).waitFor(patience);
-          await photograph(page, 'renewed', '.matrix');
-          await openPage(page, 'Certificates');
-          await look(page);
-          await page.getByText('is not finished').waitFor({ state: 'detached' });
-          expect(complaints).toEqual([]);
-        } finally {
-          await close();
-        }
-      },
-      8 * minute,
-    );
-  },
-);
+        // the cluster exists all the time
+        await page.getByRole('link', { name: /Hand-over/ }).click();
+        await button(page, 'Export').waitFor(restartTimeout);
+        await page.locator('.header a.name').click();
+        await page.locator('.banner.warn', { hasText: 'Renewal cancelled' }).waitFor(restartTimeout);
+        await openPage(page, 'Certificates');
+        await page.getByRole('button', { name: /^(Check now|Check again|Probe)/ }).click();
+        await page.getByText('is not finished').waitFor(restartTimeout);
+        await photograph(page, 'renewal-unfinished', '.banner.warn');
+        await button(page, 'Resume the renewal').click();
+        await dialog.getByRole('button', { name: 'Resume the renewal' }).click();
+        await page.getByRole('heading', { name: 'Certificates renewed' }).waitFor(restartTimeout);
+        await photograph(page, 'renewed', '.matrix');
+        await openPage(page, 'Certificates');
+        await readCertificates(page);
+        await page.getByText('is not finished').waitFor({ state: 'detached' });
+        expect(pageErrors).toEqual([]);
+      } finally {
+        await close();
+      }
+    },
+    8 * minute,
+  );
+});

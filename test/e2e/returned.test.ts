@@ -7,14 +7,14 @@ import { provideBrowser } from './needs.ts';
 const browser = await provideBrowser();
 const { signal } = new AbortController();
 
-describe.skipIf(browser === undefined)('a host that came back after it was removed (needs chromium)', () => {
-  test('is a blocker of the checks, is cleaned from the review, and can join again', async () => {
-    const { page, api, complaints, close } = await openFace(browser ?? '');
+describe.skipIf(browser === undefined)('a host that comes back after its node was removed (needs chromium)', () => {
+  test('blocks preflight, can be cleaned from the review page, and can then join again', async () => {
+    const { page, api, complaints: pageErrors, close } = await openFace(browser ?? '');
     try {
       const dir = await deployed(api, 1, 2);
-      const succeeds = async ({ run }: { readonly run: string }) =>
+      const expectSuccess = async ({ run }: { readonly run: string }) =>
         expect((await followed(api, dir, run)).state).toMatchObject({ status: 'success' });
-      const begin = async (picture: string) => {
+      const confirmDialog = async (picture: string) => {
         await page.getByRole('list', { name: 'Steps', exact: true }).waitFor();
         await photograph(page, picture, '[role=dialog] ol');
         expect(await seriousFaults(page)).toEqual([]);
@@ -24,7 +24,7 @@ describe.skipIf(browser === undefined)('a host that came back after it was remov
           .getByRole('button', { name: /^(Remove node|Clean host)$/ })
           .click();
         await page.locator('.matrix').waitFor();
-        await succeeds({ run: (await api['clusters.open']({ dir }, signal)).run?.id ?? '' });
+        await expectSuccess({ run: (await api['clusters.open']({ dir }, signal)).run?.id ?? '' });
       };
       const draft = await api['clusters.draft']({ dir }, signal);
       const fault = { dir, host: 'worker-2', fault: 'power-off' } as const;
@@ -32,7 +32,7 @@ describe.skipIf(browser === undefined)('a host that came back after it was remov
       await openStep(page, dir, 'node-status');
       await page.getByRole('link', { name: 'worker-2' }).click();
       await page.getByRole('button', { name: 'Remove…' }).click();
-      await begin('remove');
+      await confirmDialog('remove');
 
       await api['practice.mend'](fault, signal);
       await page.getByRole('link', { name: /^Barque/ }).click();
@@ -46,11 +46,11 @@ describe.skipIf(browser === undefined)('a host that came back after it was remov
       await page.getByRole('heading', { name: 'Review changes' }).waitFor();
       await photograph(page, 'returned', '.problem');
       await page.getByRole('button', { name: 'Clean worker-2…' }).click();
-      await begin('clean');
+      await confirmDialog('clean');
       await page.getByRole('heading', { name: 'Hosts cleaned: worker-2' }).waitFor();
       await page.getByRole('link', { name: 'Continue to the join' }).click();
       await page.getByRole('region', { name: 'worker-2' }).locator('.planned').first().waitFor();
-      expect(complaints).toEqual([]);
+      expect(pageErrors).toEqual([]);
     } finally {
       await close();
     }

@@ -14,7 +14,7 @@ const minute = 60_000;
 const dir = '/srv/barque/demo';
 const undeployed = '/srv/barque/real';
 
-/** Screens with what exists when each is complete. */
+/** The screens, each with a selector that matches once it is complete. */
 const screens: readonly (readonly [name: string, route: Route, settled: string])[] = [
   ['welcome', { page: 'welcome' }, '.clusters'],
   ['practice', { page: 'practice' }, '.fields'],
@@ -36,34 +36,34 @@ const screens: readonly (readonly [name: string, route: Route, settled: string])
   ['run', { page: 'cluster', dir, step: 'deploy' }, '.matrix'],
 ];
 
-describe.skipIf(browser === undefined)('the screens with a simulated engine (needs chromium)', () => {
-  let opened: Browser;
-  let stage: StagePage;
+describe.skipIf(browser === undefined)('the screens with a mock engine (needs chromium)', () => {
+  let instance: Browser;
+  let server: StagePage;
   let page: Page;
-  let complaints: readonly string[];
+  let pageErrors: readonly string[];
   beforeAll(async () => {
-    stage = await serveStage();
-    opened = await launch(browser ?? '');
-    page = await newPage(opened);
-    complaints = complaintsOf(page);
-    await page.goto(`${stage.url}?nodes=30&begin&steps=2&rate=4000`);
+    server = await serveStage();
+    instance = await launch(browser ?? '');
+    page = await newPage(instance);
+    pageErrors = complaintsOf(page);
+    await page.goto(`${server.url}?nodes=30&begin&steps=2&rate=4000`);
     await page.locator('.clusters').waitFor();
   }, 2 * minute);
   afterAll(async () => {
-    await opened.close();
-    await stage.close();
+    await instance.close();
+    await server.close();
   });
   const open = (route: Route) => page.evaluate(`window.location.hash = ${JSON.stringify(hashOf(route))}`);
 
   test.each(screens)(
     '%s fits into the window in both languages and themes, and has no serious accessibility problem',
-    async (name, route, settled) => {
+    async (name, route, readySelector) => {
       await open(route);
-      await page.locator(settled).first().waitFor();
-      await photograph(page, name, settled, 'stage');
+      await page.locator(readySelector).first().waitFor();
+      await photograph(page, name, readySelector, 'stage');
       expect(await seriousFaults(page)).toEqual([]);
       expect(await treeFaults(page)).toEqual([]);
-      expect(complaints).toEqual([]);
+      expect(pageErrors).toEqual([]);
     },
     3 * minute,
   );
@@ -74,9 +74,9 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
       await open({ page: 'cluster', dir });
       await page.getByRole('button', { name: 'Repair…' }).click();
       const dialog = page.getByRole('dialog');
-      const kept = dialog.getByRole('list', { name: 'Manual edits, which stay' }).getByRole('listitem');
-      await expect.poll(() => kept.locator('.added').innerText()).toContain('--profiling=<b>true</b>');
-      expect([await kept.count(), await dialog.getByRole('button', { name: 'Repair' }).isDisabled()]).toEqual([1, true]);
+      const keptEdits = dialog.getByRole('list', { name: 'Manual edits, which stay' }).getByRole('listitem');
+      await expect.poll(() => keptEdits.locator('.added').innerText()).toContain('--profiling=<b>true</b>');
+      expect([await keptEdits.count(), await dialog.getByRole('button', { name: 'Repair' }).isDisabled()]).toEqual([1, true]);
       await dialog.getByLabel('Discard manual edits').check();
       await dialog.getByRole('list', { name: 'Manual edits, which will be discarded' }).waitFor();
       expect(await dialog.getByRole('button', { name: 'Repair and discard the edits' }).isEnabled()).toBe(true);
@@ -90,19 +90,19 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     'the title is at the same place on every screen, however wide its content is',
     async () => {
       await page.setViewportSize({ width: 1920, height: 1080 });
-      const places = new Set<number>();
-      for (const [, route] of screens.filter(([, { page: of }]) => of === 'cluster')) {
+      const positions = new Set<number>();
+      for (const [, route] of screens.filter(([, { page: pageName }]) => pageName === 'cluster')) {
         await open(route);
         await page.locator('h1').waitFor();
-        places.add(Math.round((await page.locator('h1').boundingBox())?.x ?? -1));
+        positions.add(Math.round((await page.locator('h1').boundingBox())?.x ?? -1));
       }
-      expect([...places]).toHaveLength(1);
+      expect([...positions]).toHaveLength(1);
     },
     minute,
   );
 
   test(
-    'a section of the handbook is found and opened, and the back button leads to what was read before',
+    'a handbook search opens the section, and the back button returns to the previous one',
     async () => {
       await open({ page: 'handbook', chapter: 'security' });
       const title = page.locator('.chapter h2');
@@ -120,7 +120,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
   );
 
   test(
-    'a pasted log is explained, and a message is found by its words',
+    'the troubleshooting page explains a pasted log, and finds a message by its text',
     async () => {
       await open({ page: 'troubleshooting' });
       const field = page.locator('textarea:visible');
@@ -137,30 +137,30 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
   test(
     'every setting that a problem can name leads to its field',
     async () => {
-      const lost: string[] = [];
+      const unfocused: string[] = [];
       for (const { step, field, label } of Object.values(settingsIn('en'))) {
         if (field === undefined) continue;
         await open({ page: 'cluster', dir, step, field });
         // a column leads to the table, and a field that another choice hides to that choice
-        const shown = gridColumns.some((column) => column === field) ? 'nodes' : (field.split('.')[0] ?? '');
-        const [itself, part] = [`[data-field="${field}"]`, `[data-field^="${shown}"]`];
+        const prefix = gridColumns.some((column) => column === field) ? 'nodes' : (field.split('.')[0] ?? '');
+        const [exact, fallback] = [`[data-field="${field}"]`, `[data-field^="${prefix}"]`];
         const focused = await page
-          .locator(`body:has(${itself}:focus-within), body:not(:has(${itself})):has(${part}:focus-within)`)
+          .locator(`body:has(${exact}:focus-within), body:not(:has(${exact})):has(${fallback}:focus-within)`)
           .waitFor({ timeout: 5000 })
           .then(
             () => true,
             () => false,
           );
-        if (!focused) lost.push(`${label.join(' › ')} (${field})`);
+        if (!focused) unfocused.push(`${label.join(' › ')} (${field})`);
       }
-      expect(lost).toEqual([]);
+      expect(unfocused).toEqual([]);
     },
     3 * minute,
   );
 
-  test('a page whose script can no longer be loaded says so', async () => {
-    const other = await newPage(opened);
-    await other.goto(stage.url);
+  test('shows an error when a page’s script cannot be loaded', async () => {
+    const other = await newPage(instance);
+    await other.goto(server.url);
     await other.locator('.clusters').waitFor();
     await other.context().setOffline(true);
     for (const route of [{ page: 'handbook' }, { page: 'cluster', dir }] as const) {
@@ -172,15 +172,15 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await other.close();
   });
 
-  test('a page that throws says so, and leaves the rest of the window usable', async () => {
-    const other = await newPage(opened);
+  test('shows an error when a page throws, and keeps the rest of the UI usable', async () => {
+    const other = await newPage(instance);
     await other.addInitScript(`{
       const format = Object.getOwnPropertyDescriptor(Intl.DateTimeFormat.prototype, 'format').get;
       Object.defineProperty(Intl.DateTimeFormat.prototype, 'format', {
         get() { if (window.isBroken) throw new RangeError('planted'); return format.call(this); },
       });
     }`);
-    await other.goto(`${stage.url}?nodes=4&begin&steps=2&rate=4000${hashOf({ page: 'cluster', dir, step: 'nodes' })}`);
+    await other.goto(`${server.url}?nodes=4&begin&steps=2&rate=4000${hashOf({ page: 'cluster', dir, step: 'nodes' })}`);
     await other.locator('[role=grid]').waitFor();
     const show = (step: 'backups' | 'nodes') =>
       other.evaluate(`window.isBroken = true; window.location.hash = ${JSON.stringify(hashOf({ page: 'cluster', dir, step }))}`);
@@ -197,7 +197,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await other.close();
   });
 
-  test('the first page has the version, and refuses the name of another cluster', async () => {
+  test('the welcome page shows the version, and rejects a cluster name that is in use', async () => {
     await open({ page: 'welcome' });
     await page.getByText('Barque 0.1.0').waitFor();
     await page.getByPlaceholder('prod').fill('demo');
@@ -215,7 +215,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await page.getByText('Worker isolated (w1): FAILED; longest outage 15 s (Cluster DNS)').waitFor();
   });
 
-  test('a long table begins with what is wrong, shows all its rows on request, and is filtered', async () => {
+  test('a long table lists problems first, shows all rows on request, and can be filtered', async () => {
     await open({ page: 'cluster', dir, step: 'node-status' });
     const hosts = page.getByRole('region', { name: 'All nodes', exact: true });
     const rows = hosts.locator('tbody tr');
@@ -227,7 +227,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await expect.poll(() => rows.innerText()).toMatch(/^w27/);
   });
 
-  test('findings are filtered; a link to a login selects its node, which stays connected with a login of its own', async () => {
+  test('findings can be filtered; a link to a login selects its node, which stays connected when it gets its own login', async () => {
     const dir = undeployed;
     await open({ page: 'cluster', dir, step: 'checks' });
     await page.getByRole('button', { name: 'Check the hosts' }).click();
@@ -240,12 +240,12 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await expect.poll(() => page.locator('.problem .host').allInnerTexts(), { timeout: minute / 2 }).toEqual(['w27']);
 
     await open({ page: 'cluster', dir, step: 'nodes', field: 'access.auth', node: 'w7' });
-    const chosen = page.getByRole('region', { name: 'Selected node: w7' });
-    await chosen.getByRole('checkbox', { name: 'This node has its own login' }).check();
-    await chosen.locator('.host-facts').waitFor();
+    const nodePanel = page.getByRole('region', { name: 'Selected node: w7' });
+    await nodePanel.getByRole('checkbox', { name: 'This node has its own login' }).check();
+    await nodePanel.locator('.host-facts').waitFor();
   });
 
-  test('a node is found by its name and by its problem; the same mistake in several rows is one line', async () => {
+  test('finds a node by name or by error, and lists the same error in several rows once', async () => {
     await open({ page: 'cluster', dir, step: 'nodes' });
     const find = page.getByRole('searchbox', { name: 'Find a node' });
     await find.fill('w25');
@@ -276,11 +276,11 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
   );
 
   test(
-    'add-ons of the package are chosen, and their settings are checked',
+    'the bundle’s add-ons can be selected, and their settings are validated',
     async () => {
       await open({ page: 'cluster', dir: undeployed, step: 'network' });
       const choices = page.getByRole('region', { name: 'Applications' }).getByRole('checkbox');
-      const boxes = addOnIds.map((_, at) => choices.nth(at));
+      const boxes = addOnIds.map((_, index) => choices.nth(index));
       for (const box of boxes) await box.check();
       await page.getByRole('textbox', { name: 'Exported directory' }).fill('10.0.0.9:/data/k8s');
       const pool = page.getByRole('textbox', { name: 'Addresses to give out' });
@@ -301,7 +301,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await page.locator('.chapter :focus', { hasText: 'Back up and restore etcd' }).waitFor();
   });
 
-  test('before the deployment the CNI is in sight and marked as permanent, and hardening has a control', async () => {
+  test('before the deployment, the CNI is visible and marked immutable, and hardening can be selected', async () => {
     await open({ page: 'cluster', dir: undeployed, step: 'network' });
     const networks = page.getByRole('region', { name: 'Networks of the cluster' });
     await networks.getByRole('combobox', { name: 'CNI plugin' }).waitFor();
@@ -310,7 +310,7 @@ describe.skipIf(browser === undefined)('the screens with a simulated engine (nee
     await page.getByText('Also an audit log').waitFor();
   });
 
-  test('a field says that a deployed cluster keeps its value', async () => {
+  test('immutable fields of a deployed cluster are marked', async () => {
     await open({ page: 'cluster', dir, step: 'network' });
     await page.locator('[data-field="network.podSubnet"].fixed').waitFor();
     expect(await page.locator('[data-field="network.nodePorts"]').getAttribute('class')).not.toContain('fixed');

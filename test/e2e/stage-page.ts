@@ -6,14 +6,14 @@ import { directImports } from '../../build/direct-imports.ts';
 
 const policy =
   "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:; font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'";
-const types: Readonly<Record<string, string>> = { js: 'text/javascript', css: 'text/css', html: 'text/html; charset=utf-8' };
+const mimeTypes: Readonly<Record<string, string>> = { js: 'text/javascript', css: 'text/css', html: 'text/html; charset=utf-8' };
 
 export interface StagePage {
   readonly url: string;
   readonly close: () => Promise<void>;
 }
 
-/** Serves the interface with its simulated engine (test/face) on loopback, with the same security policy as the product. */
+/** Serves the UI with the mock engine on loopback, with the same content security policy as the product. */
 export async function serveStage(): Promise<StagePage> {
   const built = await build({
     entryPoints: { face: 'test/face/stage.ts' },
@@ -34,10 +34,10 @@ export async function serveStage(): Promise<StagePage> {
   files.set('', await readFile('renderer/index.html', 'utf8'));
   const server = createServer((request, response) => {
     const name = (request.url ?? '').split('?')[0]?.slice(1) ?? '';
-    const found = files.get(name);
-    const type = types[name === '' ? 'html' : (name.split('.').at(-1) ?? '')] ?? 'text/plain';
-    response.writeHead(found === undefined ? 404 : 200, { 'content-type': type, 'content-security-policy': policy });
-    response.end(found);
+    const content = files.get(name);
+    const type = mimeTypes[name === '' ? 'html' : (name.split('.').at(-1) ?? '')] ?? 'text/plain';
+    response.writeHead(content === undefined ? 404 : 200, { 'content-type': type, 'content-security-policy': policy });
+    response.end(content);
   });
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   const address = server.address();

@@ -9,9 +9,9 @@ import { provideBrowser } from './needs.ts';
 const browser = await provideBrowser();
 const { signal } = new AbortController();
 
-describe.skipIf(browser === undefined)('changing a cluster that stands (needs chromium)', () => {
-  test('what only the engine finds is shown on Confirm, and accepted there; Checks knows the nodes of the cluster', async () => {
-    const { page, api, complaints, close } = await openFace(browser ?? '');
+describe.skipIf(browser === undefined)('changing a deployed cluster (needs chromium)', () => {
+  test('a blocker found while planning can be accepted on Confirm, and Checks then shows it as accepted', async () => {
+    const { page, api, complaints: pageErrors, close } = await openFace(browser ?? '');
     try {
       const dir = await deployed(api, 1, 1);
       // the worker is another machine than the one that was recorded
@@ -36,7 +36,7 @@ describe.skipIf(browser === undefined)('changing a cluster that stands (needs ch
       await openStep(page, dir, 'checks');
       await page.getByRole('button', { name: 'Check the hosts' }).click();
       await card('cluster.host-replaced').getByText('Li Lei').waitFor();
-      expect(complaints).toEqual([]);
+      expect(pageErrors).toEqual([]);
     } finally {
       await close();
     }

@@ -9,16 +9,16 @@ import { check, choose, confirm, finish, lookAtStatus, openPage, practise } from
 
 const browser = await provideBrowser();
 const minute = 60_000;
-/** The time limit for answers of hosts, also on a busy machine. */
-const patience = { timeout: minute };
+/** The timeout for answers of hosts, even on a busy machine. */
+const hostTimeout = { timeout: minute };
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const row = (page: Page, table: string, host: string) =>
   page.getByRole('table', { name: table }).getByRole('row').filter({ hasText: host });
-const said = (page: Page) => page.locator('.seen-state .said');
+const headline = (page: Page) => page.locator('.seen-state .said');
 
 /** Adds or removes a fault of a host. */
-async function practiceFault(page: Page, act: (dialog: ReturnType<Page['getByRole']>) => Promise<void>): Promise<void> {
+async function inFaultDialog(page: Page, act: (dialog: ReturnType<Page['getByRole']>) => Promise<void>): Promise<void> {
   await button(page, 'Inject a fault…').click();
   const dialog = page.getByRole('dialog');
   await act(dialog);
@@ -26,143 +26,140 @@ async function practiceFault(page: Page, act: (dialog: ReturnType<Page['getByRol
   await dialog.waitFor({ state: 'hidden' });
 }
 
-const breaks = (page: Page, fault: string, host: string) =>
-  practiceFault(page, async (dialog) => {
+const injectFault = (page: Page, fault: string, host: string) =>
+  inFaultDialog(page, async (dialog) => {
     await choose(page, 'Fault', fault);
     await choose(page, 'Host', host);
     await dialog.getByRole('button', { name: 'Inject' }).click();
     await dialog.getByRole('cell', { name: host }).waitFor();
   });
 
-const mends = (page: Page) =>
-  practiceFault(page, async (dialog) => {
+const clearFault = (page: Page) =>
+  inFaultDialog(page, async (dialog) => {
     await dialog.getByRole('button', { name: 'Repair' }).click();
     await dialog.getByText('No faults').waitFor();
   });
 
-/** Holds the page's requests for the status after its next reload, and answers or refuses them on demand. */
-async function holdLooks(page: Page): Promise<{ looks: 'held' | 'answered' | 'refused' }> {
-  const line: Awaited<ReturnType<typeof holdLooks>> = { looks: 'held' };
+/** Intercepts the page's status requests after its next reload, to hold, forward or refuse them. */
+async function interceptStatusRequests(page: Page): Promise<{ mode: 'held' | 'answered' | 'refused' }> {
+  const interceptor: Awaited<ReturnType<typeof interceptStatusRequests>> = { mode: 'held' };
   const problems = [problem('cluster.identity-unknown', { address: '10.90.0.11' })];
   await page.routeWebSocket(/\/engine$/, (route) => {
     const server = route.connectToServer();
     route.onMessage((message) => {
-      const asked = fromRenderer.parse(JSON.parse(message.toString()));
-      if (asked.type !== 'ask' || asked.name !== 'status.look' || line.looks === 'answered') server.send(message);
-      else if (line.looks === 'refused') route.send(JSON.stringify({ type: 'problems', id: asked.id, problems }));
+      const request = fromRenderer.parse(JSON.parse(message.toString()));
+      if (request.type !== 'ask' || request.name !== 'status.look' || interceptor.mode === 'answered') server.send(message);
+      else if (interceptor.mode === 'refused') route.send(JSON.stringify({ type: 'problems', id: request.id, problems }));
     });
   });
-  return line;
+  return interceptor;
 }
 
-describe.skipIf(browser === undefined)(
-  'the status of a practice cluster, with the interface in a browser (needs chromium)',
-  () => {
-    test(
-      'is good; it is no longer when a master is not reached, without reporting its parts as missing; and good again afterwards',
-      async () => {
-        const { page, complaints, close } = await openFace(browser ?? '');
-        try {
-          await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
-          await page.getByRole('link', { name: 'Overview' }).waitFor({ state: 'detached' });
-          await check(page);
-          await confirm(page);
-          await page.locator('.matrix .cell.changed').first().waitFor(patience);
-          await button(page, 'Pause').click();
-          await page.getByText('Paused: running steps finish').waitFor(patience);
-          await lookAtStatus(page);
-          const going = page.getByRole('status').filter({ hasText: 'Deployment paused' });
-          await said(page)
-            .getByText(/^(no cluster yet|started, not finished)$/)
-            .waitFor();
-          await photograph(page, 'status-begun', '.seen-state');
-          expect(await seriousFaults(page)).toEqual([]);
-          await going.getByRole('link', { name: 'Open the run' }).click();
-          await button(page, 'Continue').click();
-          await finish(page);
-          const kubeconfig = await savedBy(page, () => page.getByRole('button', { name: /kubeconfig/ }).click());
-          expect(kubeconfig.content.toString('utf8')).toContain('https://10.90.0.10:6443');
-          await page.getByText(/cluster-info.*get nodes.*get pods/s).waitFor();
+describe.skipIf(browser === undefined)('the status of a practice cluster in the browser UI (needs chromium)', () => {
+  test(
+    'turns from healthy to degraded while a master is unreachable, without reporting its components as missing, and recovers',
+    async () => {
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
+      try {
+        await practise(page, { masters: '3', workers: '2', speed: 'Fifty times as fast' });
+        await page.getByRole('link', { name: 'Overview' }).waitFor({ state: 'detached' });
+        await check(page);
+        await confirm(page);
+        await page.locator('.matrix .cell.changed').first().waitFor(hostTimeout);
+        await button(page, 'Pause').click();
+        await page.getByText('Paused: running steps finish').waitFor(hostTimeout);
+        await lookAtStatus(page);
+        const pausedBanner = page.getByRole('status').filter({ hasText: 'Deployment paused' });
+        await headline(page)
+          .getByText(/^(no cluster yet|started, not finished)$/)
+          .waitFor();
+        await photograph(page, 'status-begun', '.seen-state');
+        expect(await seriousFaults(page)).toEqual([]);
+        await pausedBanner.getByRole('link', { name: 'Open the run' }).click();
+        await button(page, 'Continue').click();
+        await finish(page);
+        const kubeconfig = await savedBy(page, () => page.getByRole('button', { name: /kubeconfig/ }).click());
+        expect(kubeconfig.content.toString('utf8')).toContain('https://10.90.0.10:6443');
+        await page.getByText(/cluster-info.*get nodes.*get pods/s).waitFor();
 
-          await lookAtStatus(page);
-          await said(page).locator('.chip.ok', { hasText: 'healthy' }).waitFor(patience);
-          await page.locator('.to-do').getByText('No recent backup').waitFor();
-          await expect.poll(() => page.locator('.seen-state').innerText()).toMatch(/Checked \d.* \(\d+ seconds? ago\)/);
-          await page.locator('.gauge', { hasText: 'Nodes Ready' }).getByText('5 of 5').waitFor();
-          await expect
-            .poll(() => page.getByRole('table', { name: 'Control plane' }).getByRole('cell', { name: 'leader' }).count())
-            .toBe(1);
-          await row(page, 'Control plane', 'master-1')
-            .getByText(/^\d+\.\d+ MiB$/)
-            .first()
-            .waitFor();
-          await page.getByText(/^Virtual IP \(VIP\) 10\.90\.0\.10 held by master-\d$/).waitFor();
-          await expect.poll(() => page.locator('.main .chip:is(.warn, .bad)').count()).toBe(0);
-          await photograph(page, 'status-standing', '.seen-state');
-          await page.getByRole('meter', { name: /^Certificates: \d/ }).waitFor();
-          await page.getByRole('meter', { name: /^etcd disk: \d/ }).waitFor();
-          expect(await seriousFaults(page)).toEqual([]);
+        await lookAtStatus(page);
+        await headline(page).locator('.chip.ok', { hasText: 'healthy' }).waitFor(hostTimeout);
+        await page.locator('.to-do').getByText('No recent backup').waitFor();
+        await expect.poll(() => page.locator('.seen-state').innerText()).toMatch(/Checked \d.* \(\d+ seconds? ago\)/);
+        await page.locator('.gauge', { hasText: 'Nodes Ready' }).getByText('5 of 5').waitFor();
+        await expect
+          .poll(() => page.getByRole('table', { name: 'Control plane' }).getByRole('cell', { name: 'leader' }).count())
+          .toBe(1);
+        await row(page, 'Control plane', 'master-1')
+          .getByText(/^\d+\.\d+ MiB$/)
+          .first()
+          .waitFor();
+        await page.getByText(/^Virtual IP \(VIP\) 10\.90\.0\.10 held by master-\d$/).waitFor();
+        await expect.poll(() => page.locator('.main .chip:is(.warn, .bad)').count()).toBe(0);
+        await photograph(page, 'status-standing', '.seen-state');
+        await page.getByRole('meter', { name: /^Certificates: \d/ }).waitFor();
+        await page.getByRole('meter', { name: /^etcd disk: \d/ }).waitFor();
+        expect(await seriousFaults(page)).toEqual([]);
 
-          await openPage(page, 'Security');
-          await button(page, 'Scan now').click();
-          const differing = page.getByRole('table', { name: 'Settings that differ from the benchmark' });
-          await differing.getByText('Load balancers ask for the health').waitFor(patience);
-          await differing.scrollIntoViewIfNeeded();
-          await photograph(page, 'scan', 'table');
+        await openPage(page, 'Security');
+        await button(page, 'Scan now').click();
+        const differing = page.getByRole('table', { name: 'Settings that differ from the benchmark' });
+        await differing.getByText('Load balancers ask for the health').waitFor(hostTimeout);
+        await differing.scrollIntoViewIfNeeded();
+        await photograph(page, 'scan', 'table');
 
-          await lookAtStatus(page);
-          await breaks(page, 'The connection is lost', 'master-3');
-          // the page follows the cluster by itself
-          await said(page).locator('.chip:is(.warn, .bad)').waitFor(patience);
-          await row(page, 'Findings', 'master-3').getByText('The host is unreachable').waitFor();
-          await openPage(page, 'Nodes');
-          await row(page, 'All nodes', 'master-3').getByText('Unreachable').waitFor();
-          await lookAtStatus(page);
-          await row(page, 'Control plane', 'master-3').getByText('host unreachable').nth(1).waitFor();
-          await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
-          const card = page.getByRole('article');
-          await expect.poll(() => card.locator('.host').innerText()).toBe('master-3');
-          await page.locator('h1').scrollIntoViewIfNeeded();
-          await photograph(page, 'status-degraded', '.seen-state');
-          expect(await seriousFaults(page)).toEqual([]);
+        await lookAtStatus(page);
+        await injectFault(page, 'The connection is lost', 'master-3');
+        // the page follows the cluster by itself
+        await headline(page).locator('.chip:is(.warn, .bad)').waitFor(hostTimeout);
+        await row(page, 'Findings', 'master-3').getByText('The host is unreachable').waitFor();
+        await openPage(page, 'Nodes');
+        await row(page, 'All nodes', 'master-3').getByText('Unreachable').waitFor();
+        await lookAtStatus(page);
+        await row(page, 'Control plane', 'master-3').getByText('host unreachable').nth(1).waitFor();
+        await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
+        const card = page.getByRole('article');
+        await expect.poll(() => card.locator('.host').innerText()).toBe('master-3');
+        await page.locator('h1').scrollIntoViewIfNeeded();
+        await photograph(page, 'status-degraded', '.seen-state');
+        expect(await seriousFaults(page)).toEqual([]);
 
-          await mends(page);
-          // the longer a host was unreachable, the later it is tried again
-          await said(page)
-            .locator('.chip.ok', { hasText: 'healthy' })
-            .waitFor({ timeout: 3 * minute });
-          await expect.poll(() => page.getByRole('article').count()).toBe(0);
+        await clearFault(page);
+        // the longer a host was unreachable, the later it is tried again
+        await headline(page)
+          .locator('.chip.ok', { hasText: 'healthy' })
+          .waitFor({ timeout: 3 * minute });
+        await expect.poll(() => page.getByRole('article').count()).toBe(0);
 
-          await button(page, 'Verify now').click();
-          await page.getByRole('heading', { name: titlesOf('verify', 'en').success }).waitFor(patience);
+        await button(page, 'Verify now').click();
+        await page.getByRole('heading', { name: titlesOf('verify', 'en').success }).waitFor(hostTimeout);
 
-          // the page can also be opened by the cluster's name, and with its address
-          await page.locator('.header a.name').click();
-          await page.locator('.seen-state').waitFor(patience);
-          const line = await holdLooks(page);
-          await page.reload();
-          await page.getByText('Asking the hosts…').waitFor();
-          await photograph(page, 'status-asking', '.blank');
-          await button(page, 'Cancel').click();
-          await page.getByText('The hosts were not checked').waitFor();
-          await photograph(page, 'status-not-asked', '.blank');
-          expect(await seriousFaults(page)).toEqual([]);
-          line.looks = 'answered';
-          await button(page, 'Check again').click();
-          await said(page).locator('.chip.ok').waitFor(patience);
-          // an outdated status is not shown as good
-          line.looks = 'refused';
-          await button(page, 'Check again').click();
-          await page.getByRole('alert').getByText('The Kubernetes name of a node is not known').waitFor();
-          await said(page).getByText('healthy').waitFor();
-          await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
-          await photograph(page, 'status-failed', '.problem');
-          expect(complaints).toEqual([]);
-        } finally {
-          await close();
-        }
-      },
-      8 * minute,
-    );
-  },
-);
+        // the page can also be opened by the cluster's name, and with its address
+        await page.locator('.header a.name').click();
+        await page.locator('.seen-state').waitFor(hostTimeout);
+        const interceptor = await interceptStatusRequests(page);
+        await page.reload();
+        await page.getByText('Asking the hosts…').waitFor();
+        await photograph(page, 'status-asking', '.blank');
+        await button(page, 'Cancel').click();
+        await page.getByText('The hosts were not checked').waitFor();
+        await photograph(page, 'status-not-asked', '.blank');
+        expect(await seriousFaults(page)).toEqual([]);
+        interceptor.mode = 'answered';
+        await button(page, 'Check again').click();
+        await headline(page).locator('.chip.ok').waitFor(hostTimeout);
+        // an outdated status is not shown as good
+        interceptor.mode = 'refused';
+        await button(page, 'Check again').click();
+        await page.getByRole('alert').getByText('The Kubernetes name of a node is not known').waitFor();
+        await headline(page).getByText('healthy').waitFor();
+        await expect.poll(() => page.locator('.main .chip.ok').allInnerTexts()).toEqual([]);
+        await photograph(page, 'status-failed', '.problem');
+        expect(pageErrors).toEqual([]);
+      } finally {
+        await close();
+      }
+    },
+    8 * minute,
+  );
+});

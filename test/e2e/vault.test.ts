@@ -8,22 +8,22 @@ import { check, confirm, openPage, practise } from './walk.ts';
 
 const browser = await provideBrowser();
 const minute = 60_000;
-const first = 'the first of this test';
-const second = 'and the second one';
-const theirs = 'what the customer chose';
+const passphrase = 'the first of this test';
+const wrongPassphrase = 'and the second one';
+const customerPassphrase = 'what the customer chose';
 
 /** Fills in a dialog by the labels of its fields, and presses its last button. */
-async function answer(page: Page, typed: Readonly<Record<string, string>>): Promise<void> {
+async function submitDialog(page: Page, values: Readonly<Record<string, string>>): Promise<void> {
   const dialog = page.getByRole('dialog');
-  for (const [label, value] of Object.entries(typed)) await dialog.getByLabel(label).and(page.locator('input')).fill(value);
+  for (const [label, value] of Object.entries(values)) await dialog.getByLabel(label).and(page.locator('input')).fill(value);
   await dialog.locator('.dialog-actions button').last().click();
 }
 
-describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)', () => {
+describe.skipIf(browser === undefined)('the vault in practice mode (needs chromium)', () => {
   test(
     'can be encrypted, locked, unlocked only with its passphrase, and handed over; its keys are erased after the cluster’s name was typed',
     async () => {
-      const { page, complaints, close } = await openFace(browser ?? '');
+      const { page, complaints: pageErrors, close } = await openFace(browser ?? '');
       try {
         await practise(page, { masters: '3', workers: '0', speed: 'Fifty times as fast' });
         await check(page);
@@ -39,12 +39,12 @@ describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)'
         await press(/^Protect with a passphrase/);
         await photograph(page, 'vault-protect', '[role=dialog]');
         const dialog = page.getByRole('dialog');
-        // the rule is told before anything is sent
+        // the rule is shown before anything is sent
         await dialog.getByText(/at least \d+ characters/i).waitFor();
-        await dialog.getByLabel('New passphrase').fill(first);
-        await dialog.getByLabel('Repeat the passphrase').fill(second);
+        await dialog.getByLabel('New passphrase').fill(passphrase);
+        await dialog.getByLabel('Repeat the passphrase').fill(wrongPassphrase);
         await dialog.getByText('The passphrases differ').waitFor();
-        await answer(page, { 'Repeat the passphrase': first });
+        await submitDialog(page, { 'Repeat the passphrase': passphrase });
         await press(/^Lock$/);
         await vault.getByText('encrypted and locked').waitFor();
 
@@ -57,20 +57,20 @@ describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)'
 
         await openPage(page, 'Security');
         await press(/^Unlock…$/);
-        await answer(page, { Passphrase: second });
+        await submitDialog(page, { Passphrase: wrongPassphrase });
         await dialog.getByRole('article').waitFor();
         expect(await seriousFaults(page)).toEqual([]);
         await photograph(page, 'vault-unlock', '[role=dialog] .problem');
-        await answer(page, { Passphrase: first });
+        await submitDialog(page, { Passphrase: passphrase });
         await vault.getByText('encrypted, and unlocked until').waitFor();
 
         await press(/^Hand over/);
         const copy = join(dirname(workspace), 'for the customer');
         await photograph(page, 'vault-hand-over', '[role=dialog]');
-        await answer(page, {
+        await submitDialog(page, {
           'New folder for the copy': copy,
-          'Passphrase of the copy': theirs,
-          'Repeat the passphrase': theirs,
+          'Passphrase of the copy': customerPassphrase,
+          'Repeat the passphrase': customerPassphrase,
         });
         await dialog.getByText(`secrets copied to ${copy} and compared`).waitFor();
         expect(existsSync(copy)).toBe(true);
@@ -81,7 +81,7 @@ describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)'
         await dialog.getByRole('button', { name: 'Erase', exact: true }).and(page.locator(':disabled')).waitFor();
         await photograph(page, 'vault-erase', '[role=dialog]');
         const name = await header.innerText();
-        await answer(page, { [`Type the name of the cluster, ${name}, to erase`]: name });
+        await submitDialog(page, { [`Type the name of the cluster, ${name}, to erase`]: name });
         await vault.getByText(/erased \d+ secrets here/).waitFor();
         await photograph(page, 'vault-erased', '.screen h2');
         await openPage(page, 'Hand-over');
@@ -90,7 +90,7 @@ describe.skipIf(browser === undefined)('the vault, in practice (needs chromium)'
           .first()
           .waitFor();
         await page.getByRole('cell', { name: 'admin.conf' }).waitFor({ state: 'detached' });
-        expect(complaints).toEqual([]);
+        expect(pageErrors).toEqual([]);
       } finally {
         await close();
       }

@@ -2,11 +2,11 @@ import type { Locator, Page } from 'playwright';
 import { expect } from 'vitest';
 import { parseInventory } from '../../shared/needs/inventory.ts';
 
-/** Called for each screen; `settled` selects an element that exists when the screen is complete. */
-export type Look = (screen: string, settled: string) => Promise<void>;
-const unseen: Look = () => Promise.resolve();
+/** Called for each screen; `readySelector` matches once the screen is complete. */
+export type Look = (screen: string, readySelector: string) => Promise<void>;
+const skipScreen: Look = () => Promise.resolve();
 
-/** A window with the interface: its page, and how to read a file that it saves. */
+/** A window with the UI: its page, and how to read a file that it saves. */
 export interface OpenWindow {
   readonly page: Page;
   readonly saved: (click: () => Promise<void>) => Promise<{ readonly name: string; readonly content: Buffer }>;
@@ -19,58 +19,58 @@ export interface Practice {
   readonly speed: 'Ten times as fast' | 'Fifty times as fast';
 }
 
-/** The time limit for a deployment at ten times the speed, on a busy machine, in ms. */
-const longestRun = 180_000;
+/** The timeout for a deployment at ten times the speed, on a busy machine, in ms. */
+const runTimeoutMs = 180_000;
 
-/** The main action of a screen: the last one. */
+/** The primary action of a screen: the last one in the action bar. */
 export const next = (page: Page): Locator => page.locator('.actions').locator('button, a').last();
 
-/** From the first screen to a practice cluster whose hosts are known. */
-export async function practise(page: Page, { masters, workers, speed }: Practice, look: Look = unseen): Promise<void> {
+/** Creates a practice cluster from the welcome page, and waits until its hosts are probed. */
+export async function practise(page: Page, { masters, workers, speed }: Practice, onScreen: Look = skipScreen): Promise<void> {
   await page.getByRole('link', { name: 'Start practice' }).click();
   await page.getByRole('heading', { name: 'Practice mode' }).waitFor();
-  await look('practice', '.fields');
+  await onScreen('practice', '.fields');
   if (masters !== undefined) await page.locator('.fields label', { hasText: masters }).click();
   if (workers !== undefined) await choose(page, 'Workers', workers);
   await choose(page, 'Speed', speed);
   await next(page).click();
   await page.getByText('Verified: every file').waitFor();
-  await look('package', '.facts');
+  await onScreen('package', '.facts');
   await next(page).click();
-  await connected(page, look);
-  await look('nodes', '.screen h1');
+  await waitForConnected(page, onScreen);
+  await onScreen('nodes', '.screen h1');
 }
 
 /** Waits until every node is known; they are connected automatically. */
-async function connected(page: Page, look: Look): Promise<void> {
-  const known = page.locator('.rail a[href$="/nodes"][data-state=done]');
+async function waitForConnected(page: Page, onScreen: Look): Promise<void> {
+  const nodesDone = page.locator('.rail a[href$="/nodes"][data-state=done]');
   const accept = page
     .getByRole('dialog')
     .getByRole('button', { name: /^Accept/ })
     .last();
-  await accept.or(known).first().waitFor();
+  await accept.or(nodesDone).first().waitFor();
   if (await accept.isVisible()) {
-    await look('fingerprints', '[role=dialog]');
+    await onScreen('fingerprints', '[role=dialog]');
     await accept.click();
   }
-  await known.waitFor();
+  await nodesDone.waitFor();
 }
 
 /**
- * From the first screen through a site survey of practice nodes: views the results, leaves and opens them again, uses the
- * inventory for building a bundle, and turns the nodes into a cluster.
+ * Surveys practice nodes: views the results, leaves and reopens them, uses the inventory for a bundle, and turns the nodes into a
+ * cluster.
  */
-export async function survey({ page, saved }: OpenWindow, look: Look): Promise<void> {
+export async function survey({ page, saved }: OpenWindow, onScreen: Look): Promise<void> {
   await page.getByRole('link', { name: 'Survey a site' }).click();
   await page.getByRole('heading', { level: 1, name: 'Survey a site' }).waitFor();
-  await look('survey-begin', '.choices');
+  await onScreen('survey-begin', '.choices');
   await page.getByRole('button', { name: 'Survey practice nodes' }).click();
-  await connected(page, unseen);
-  await look('survey-nodes', '.rail a[href$="/survey"]');
+  await waitForConnected(page, skipScreen);
+  await onScreen('survey-nodes', '.rail a[href$="/survey"]');
   await next(page).click();
   const rows = page.locator('.surveyed tbody tr');
   await rows.nth(4).waitFor();
-  await look('survey', '.surveyed tbody td .mono');
+  await onScreen('survey', '.surveyed tbody td .mono');
   const inventory = await saved(() => page.getByRole('button', { name: 'Save the inventory' }).click());
   expect(parseInventory(inventory.content.toString('utf8'), inventory.name).hosts).toHaveLength(5);
   const markdown = await saved(() => page.getByRole('button', { name: 'Save as Markdown' }).click());
@@ -90,7 +90,7 @@ export async function survey({ page, saved }: OpenWindow, look: Look): Promise<v
   await next(page).click();
   await page.getByText('Verified: every file').waitFor();
   await page.locator('.rail a[href$="/nodes"]').click();
-  await connected(page, unseen);
+  await waitForConnected(page, skipScreen);
   await page.getByRole('link', { name: /^Barque/ }).click();
 }
 
@@ -101,62 +101,62 @@ export async function choose(page: Page, list: string, option: string): Promise<
 }
 
 /** Opens the checks, which have no blockers. */
-export async function check(page: Page, look: Look = unseen): Promise<void> {
+export async function check(page: Page, onScreen: Look = skipScreen): Promise<void> {
   await page.getByRole('link', { name: 'Checks' }).click();
   await page.getByText('No problems found').waitFor();
-  await look('checks', '.counts');
+  await onScreen('checks', '.counts');
 }
 
-/** From the checks to the summary of all changes, and starts the deployment by typing the cluster's name. */
-export async function confirm(page: Page, look: Look = unseen): Promise<void> {
+/** Goes from the checks to the plan, and starts the deployment by typing the cluster's name. */
+export async function confirm(page: Page, onScreen: Look = skipScreen): Promise<void> {
   await next(page).click();
   await page.locator('.planned').first().waitFor();
   await page.getByRole('region', { name: 'Cannot be changed after the deployment' }).getByText('Flannel').waitFor();
-  await look('confirm', '.planned');
+  await onScreen('confirm', '.planned');
   expect(await next(page).isEnabled()).toBe(false);
   await page.getByRole('textbox', { name: "Cluster's name" }).fill(await page.locator('.header .name').innerText());
   await next(page).click();
   await page.locator('.matrix').waitFor();
 }
 
-/** Waits until the cluster is finished, and opens the hand-over. */
+/** Waits until the cluster is finished, and opens the handover. */
 export async function finish(page: Page): Promise<void> {
-  await page.getByRole('link', { name: 'To the hand-over' }).click({ timeout: longestRun });
+  await page.getByRole('link', { name: 'To the hand-over' }).click({ timeout: runTimeoutMs });
   await page.locator('.report').waitFor();
 }
 
-/** Waits on the hand-over screen until the deployment has finished. */
+/** Waits on the handover screen until the deployment has finished. */
 export async function awaitHandOver(page: Page): Promise<void> {
   await page.locator('.rail a[href$="/hand-over"]').click();
-  await page.locator('.report').waitFor({ timeout: longestRun });
+  await page.locator('.report').waitFor({ timeout: runTimeoutMs });
 }
 
-/** From the first click to the saved report and the console, through every screen. */
-export async function walk(window: OpenWindow, practice: Practice, look: Look): Promise<void> {
+/** Visits every screen, from the welcome page to the saved report and the console. */
+export async function walk(window: OpenWindow, practice: Practice, onScreen: Look): Promise<void> {
   const { page, saved } = window;
   await page.getByRole('heading', { level: 1 }).waitFor();
-  await look('welcome', '.clusters, .blank');
+  await onScreen('welcome', '.clusters, .blank');
   await page.getByRole('link', { name: 'Open a cluster' }).click();
   await page.getByRole('heading', { level: 1, name: 'Open a cluster' }).waitFor();
-  await look('open', '.screen h1');
+  await onScreen('open', '.screen h1');
   await page.getByRole('link', { name: /^Barque/ }).click();
-  await survey(window, look);
-  await practise(page, practice, look);
+  await survey(window, onScreen);
+  await practise(page, practice, onScreen);
   await page.getByRole('link', { name: /Cluster settings/ }).click();
-  await look('network', '.screen h1');
-  await check(page, look);
-  await confirm(page, look);
-  await look('deploy', '.matrix');
+  await onScreen('network', '.screen h1');
+  await check(page, onScreen);
+  await confirm(page, onScreen);
+  await onScreen('deploy', '.matrix');
   await finish(page);
-  await look('hand-over', '.report');
+  await onScreen('hand-over', '.report');
   const zip = await saved(() => page.getByRole('button', { name: 'Export', exact: true }).click());
   expect([zip.name.endsWith('.zip'), zip.content.toString('latin1', 0, 2)]).toEqual([true, 'PK']);
   const report = await saved(() => page.getByRole('button', { name: 'Save as Markdown' }).click());
   expect(report.name).toMatch(/-report\.md$/);
   expect(report.content.toString('utf8')).toContain('master-1');
   await page.getByRole('link', { name: 'To the overview' }).click();
-  await look('status', '.gauges');
-  for (const [link, screen, settled] of [
+  await onScreen('status', '.gauges');
+  for (const [link, screen, readySelector] of [
     ['Backups', 'backups', '.blank strong'],
     ['Certificates', 'certificates', 'tbody tr'],
     ['Upgrade', 'upgrade', '.facts'],
@@ -165,10 +165,10 @@ export async function walk(window: OpenWindow, practice: Practice, look: Look): 
     ['Nodes', 'node-status', '.node-row'],
   ] as const) {
     await openPage(page, link);
-    await look(screen, settled);
+    await onScreen(screen, readySelector);
   }
   await page.getByRole('link', { name: 'master-1' }).click();
-  await look('node', '.column:has(.service-log):has([aria-label=Conditions], [aria-label=节点状况])');
+  await onScreen('node', '.column:has(.service-log):has([aria-label=Conditions], [aria-label=节点状况])');
 }
 
 /** Opens a page of the console from the sidebar. */
@@ -177,7 +177,7 @@ export async function openPage(page: Page, name: string): Promise<void> {
   await page.getByRole('heading', { level: 1, name: name === 'Settings' ? 'Cluster settings' : name }).waitFor();
 }
 
-/** From any screen of a cluster that was begun to its status. */
+/** Opens the overview of a cluster whose deployment has started, and waits for its status. */
 export async function lookAtStatus(page: Page): Promise<void> {
   await openPage(page, 'Overview');
   await page.locator('.seen-state').waitFor();
@@ -193,7 +193,7 @@ export async function exercise(page: Page, name: string): Promise<void> {
 export const trustHost = (page: Page): Promise<void> =>
   page.getByRole('dialog', { name: 'Is this the right host?' }).getByRole('button', { name: 'Accept' }).click();
 
-/** How often the mouse is pressed during `act`, counted by the page itself. */
+/** Counts the clicks during `act`, in the page itself. */
 export async function clicksOf(page: Page, act: () => Promise<void>): Promise<number> {
   await page.evaluate("window.clicks = 0; addEventListener('pointerdown', (window.count ??= () => clicks++), true)");
   await act();
@@ -201,32 +201,33 @@ export async function clicksOf(page: Page, act: () => Promise<void>): Promise<nu
 }
 
 /** Switches the first master of a practice cluster off, and replaces it from the overview. Returns the clicks until it began. */
-export async function replaceLostMaster(page: Page, look: Look): Promise<number> {
+export async function replaceLostMaster(page: Page, onScreen: Look): Promise<number> {
   await exercise(page, 'Lose a master');
   await page.getByText('No further master may fail').waitFor();
-  await look('status-lost-master', '.to-do');
+  await onScreen('status-lost-master', '.to-do');
   const dialog = page.getByRole('dialog');
   const clicks = await clicksOf(page, async () => {
     await page.getByRole('button', { name: 'Replace…' }).click();
     await dialog.getByRole('list', { name: 'Steps' }).waitFor();
     await dialog.getByPlaceholder("Node's name").click();
     await page.keyboard.type('master-1');
-    await look('operation-replace', '[role=dialog] ol');
+    await onScreen('operation-replace', '[role=dialog] ol');
     await dialog.getByRole('button', { name: 'Replace node' }).click();
   });
   await trustHost(page);
   return clicks;
 }
 
-/** The state of a run on the screen. */
+/** A snapshot of a run's progress on the screen. */
 export interface Standing {
   /** The completed cells: host, phase and number of steps. They stay completed. */
   readonly done: readonly string[];
 }
 
-const paused = 'Paused: running steps finish';
-const labels = "[...document.querySelectorAll('.matrix .cell.changed')].map((cell) => cell.getAttribute('aria-label'))";
-const done = (page: Page) => page.evaluate<string[]>(labels);
+const pausedText = 'Paused: running steps finish';
+const completedLabelsScript =
+  "[...document.querySelectorAll('.matrix .cell.changed')].map((cell) => cell.getAttribute('aria-label'))";
+const completedCells = (page: Page) => page.evaluate<string[]>(completedLabelsScript);
 
 /** Starts a deployment and pauses it when the first cells are completed, so that the test does not depend on its speed. */
 export async function beginAndPause(page: Page): Promise<Standing> {
@@ -235,8 +236,8 @@ export async function beginAndPause(page: Page): Promise<Standing> {
   await confirm(page);
   await page.locator('.matrix .cell.changed').first().waitFor();
   await page.getByRole('button', { name: 'Pause', exact: true }).click();
-  await page.getByText(paused).waitFor();
-  return { done: await done(page) };
+  await page.getByText(pausedText).waitFor();
+  return { done: await completedCells(page) };
 }
 
 /** Continues a paused run, and waits until a step is running. */
@@ -245,14 +246,14 @@ export async function goOn(page: Page): Promise<void> {
   await page.locator('.matrix .cell.running').first().waitFor();
 }
 
-/** A page that shows a run again has the same state: paused, with the same completed steps. */
+/** Expects the run to be paused, with the same completed steps as before. */
 export async function expectPaused(page: Page, before: Standing): Promise<void> {
-  await page.getByText(paused).waitFor();
+  await page.getByText(pausedText).waitFor();
   await page.getByRole('button', { name: 'Continue', exact: true }).waitFor();
   await expectDone(page, before);
 }
 
-/** While a run is in progress, the summary screen only has a link to it. Ends on the run's screen. */
+/** Expects the Confirm page to show only a link to the run in progress, and follows that link. */
 export async function expectNothingComparedBeside(page: Page): Promise<void> {
   await page.locator('.rail a[href$="/confirm"]').click();
   await page.getByText('A run of this cluster is in progress').waitFor();
@@ -260,7 +261,7 @@ export async function expectNothingComparedBeside(page: Page): Promise<void> {
   await next(page).click();
 }
 
-/** A page that lost its engine reports that, and offers no action that needs the engine. */
+/** Expects the page to report the disconnected engine, and to offer no action that needs it. */
 export async function expectLost(page: Page): Promise<void> {
   await page.getByRole('heading', { level: 1, name: 'No connection to Barque' }).waitFor();
   await page.locator('.screen > .actions').waitFor({ state: 'detached' });
@@ -269,27 +270,27 @@ export async function expectLost(page: Page): Promise<void> {
 }
 
 const expectDone = (page: Page, before: Standing) =>
-  expect.poll(() => done(page), { timeout: 30_000 }).toEqual(expect.arrayContaining([...before.done]));
+  expect.poll(() => completedCells(page), { timeout: 30_000 }).toEqual(expect.arrayContaining([...before.done]));
 
-/** The first screen shows that a run is paused, and has a link to it. */
-export async function lookAtPaused(page: Page, look: Look = unseen): Promise<void> {
+/** Expects the welcome page to show the paused run, and opens it. */
+export async function lookAtPaused(page: Page, onScreen: Look = skipScreen): Promise<void> {
   const banner = page.getByRole('status').filter({ hasText: 'is paused' });
   await banner.waitFor();
   await page.locator('.clusters').getByText('paused', { exact: true }).waitFor();
-  await look('welcome-paused', '.banner.warn');
+  await onScreen('welcome-paused', '.banner.warn');
   await banner.getByRole('link', { name: 'Open the run' }).click();
   await page.locator('.matrix').waitFor();
 }
 
-/** The first screen offers to continue the interrupted run, which still has its completed steps. */
-export async function resumeInterrupted(page: Page, before: Standing, look: Look): Promise<void> {
+/** Opens the interrupted run from the welcome page, checks its completed steps, and resumes it. */
+export async function resumeInterrupted(page: Page, before: Standing, onScreen: Look): Promise<void> {
   const banner = page.getByRole('status').filter({ hasText: 'was interrupted' });
   await banner.waitFor();
-  await look('welcome-interrupted', '.banner.warn');
+  await onScreen('welcome-interrupted', '.banner.warn');
   await banner.getByRole('link', { name: 'Open the run' }).click();
   await page.getByRole('heading', { name: 'Deployment interrupted' }).waitFor();
   await page.getByText('Finished steps are kept.').waitFor();
   await expectDone(page, before);
-  await look('interrupted', '.matrix');
+  await onScreen('interrupted', '.matrix');
   await page.getByRole('button', { name: 'Resume', exact: true }).click();
 }

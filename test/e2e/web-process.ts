@@ -14,7 +14,7 @@ export interface WebProcess {
   readonly end: (signal: 'SIGTERM' | 'SIGKILL') => Promise<void>;
 }
 
-/** Builds the web server and the interface into a directory. */
+/** Builds the web server and the UI into a directory. */
 export async function buildWebHost(folder: string): Promise<void> {
   await Promise.all([buildPrograms(folder), buildRenderer(join(folder, 'face'))]);
 }
@@ -35,8 +35,8 @@ export function startWebHost(
 /** Waits until the server prints its address. @throws if it does not, with its output */
 export async function serving(child: ChildProcessByStdio<null, Readable, Readable>): Promise<WebProcess> {
   const ended = once(child, 'close').catch(() => undefined);
-  let said = '';
-  child.stderr.setEncoding('utf8').on('data', (text: string) => (said = (said + text).slice(-4000)));
+  let stderr = '';
+  child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr = (stderr + text).slice(-4000)));
   for await (const line of createInterface({ input: child.stdout })) {
     const address = / (http:\S+)$/.exec(line)?.[1];
     if (address === undefined) continue;
@@ -49,5 +49,5 @@ export async function serving(child: ChildProcessByStdio<null, Readable, Readabl
       },
     };
   }
-  throw new Error(`the web host did not serve:\n${said}`);
+  throw new Error(`the web host did not serve:\n${stderr}`);
 }

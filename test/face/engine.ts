@@ -1,4 +1,4 @@
-// A simulated engine in the page itself, for developing, measuring and photographing the interface without a real one.
+// A mock engine that runs in the page, for developing, benchmarking and screenshotting the UI without a real one.
 import { addOnChoices } from '../../shared/components/chosen.ts';
 import { publishedOf } from '../../shared/needs/published.ts';
 import type { FoundCertificate } from '../../shared/contract/certificates.ts';
@@ -19,7 +19,7 @@ import { failedDrill } from '../fixtures/drill.ts';
 
 const created = '2026-11-22T08:00:00.000Z';
 
-const usual = bundleOf(specOf());
+const baseManifest = bundleOf(specOf());
 const addOnFiles = addOnChoices
   .flatMap(({ manifests }) => manifests)
   .map(({ url }) => {
@@ -30,10 +30,10 @@ const addOnImages = publishedOf(addOnChoices.flatMap(({ images }) => images)).ma
   ...({ kind: 'image', arch: 'amd64', digest: `sha256:${'1'.repeat(64)}`, size: 0 } as const),
   ...{ ...image, blobs: [] },
 }));
-/** Of every bundle here. */
-const manifest = { ...usual, parts: [...usual.parts, ...addOnFiles, ...addOnImages] };
+/** The manifest of every mock bundle. */
+const manifest = { ...baseManifest, parts: [...baseManifest.parts, ...addOnFiles, ...addOnImages] };
 
-/** In the history of every cluster that has a run. */
+/** A drill that appears in the history of every cluster with a run. */
 const drill = { id: 'drill', operation: 'drill', startedAt: 0, outcome: 'failed', live: false } as const;
 
 interface Cluster {
@@ -42,12 +42,12 @@ interface Cluster {
   run?: PretendRun;
 }
 
-/** Options in the page's address: `?nodes=500&steps=60&rate=1000&fail=w1`. */
+/** Options from the page's URL: `?nodes=500&steps=60&rate=1000&fail=w1`. */
 export interface StageOptions {
   readonly nodes: number;
   /** The number of steps for each node; by default those of a real plan. */
   readonly steps?: number | undefined;
-  /** Events a second. */
+  /** Events per second. */
   readonly rate: number;
   /** A host whose join fails the first time. */
   readonly fail?: string | undefined;
@@ -58,13 +58,13 @@ export interface StageOptions {
 export function stageEngine(options: StageOptions): Engine {
   const clusters = new Map<string, Cluster>();
   const trusted = new Set<string>();
-  const answered = new Map<string, (answers: string[] | null) => void>();
-  const clusterOf = (dir: string): Cluster => {
-    const found = clusters.get(dir);
-    if (found === undefined) throw new ProblemError(problem('engine.fault', { call: 'clusters.open', reason: dir }));
-    return found;
+  const pendingAnswers = new Map<string, (answers: string[] | null) => void>();
+  const getCluster = (dir: string): Cluster => {
+    const cluster = clusters.get(dir);
+    if (cluster === undefined) throw new ProblemError(problem('engine.fault', { call: 'clusters.open', reason: dir }));
+    return cluster;
   };
-  const make = (name: string, practice: boolean, draft: Draft): Cluster => {
+  const createCluster = (name: string, practice: boolean, draft: Draft): Cluster => {
     const summary: ClusterSummary = {
       dir: `/srv/barque/${name}`,
       uid: clusterUid,
@@ -96,23 +96,23 @@ export function stageEngine(options: StageOptions): Engine {
       network: { ...empty.network, podSubnet: '10.128.0.0/12' },
     };
   };
-  make('practice-old', true, practiceDraft(3, 1)).summary.stage = 'finished';
-  make('prod', false, emptyDraft('prod')).summary.stage = 'interrupted';
-  make('site', false, { ...practiceDraft(3, 3), bundle: '', purpose: 'survey' });
-  make('real', false, practiceDraft(3, 32));
-  make('demo', true, practiceDraft(3, Math.max(0, options.nodes - 3)));
+  createCluster('practice-old', true, practiceDraft(3, 1)).summary.stage = 'finished';
+  createCluster('prod', false, emptyDraft('prod')).summary.stage = 'interrupted';
+  createCluster('site', false, { ...practiceDraft(3, 3), bundle: '', purpose: 'survey' });
+  createCluster('real', false, practiceDraft(3, 32));
+  createCluster('demo', true, practiceDraft(3, Math.max(0, options.nodes - 3)));
 
-  const parsed = (text: string): ClusterSpec => {
-    const read = parseSpec(text);
-    if ('problems' in read) throw new ProblemError(...read.problems);
-    return read.spec;
+  const parseOrThrow = (text: string): ClusterSpec => {
+    const parsed = parseSpec(text);
+    if ('problems' in parsed) throw new ProblemError(...parsed.problems);
+    return parsed.spec;
   };
-  const begin = (dir: string): Output<'runs.start'> => {
-    const cluster = clusterOf(dir);
-    const drafted = specOfDraft(cluster.draft);
-    if (!('spec' in drafted)) throw new ProblemError(drafted.problems[0].problem);
-    const again = cluster.run !== undefined;
-    const run = new PretendRun(drafted.spec, { ...options, fail: again ? undefined : options.fail });
+  const startRun = (dir: string): Output<'runs.start'> => {
+    const cluster = getCluster(dir);
+    const draftSpec = specOfDraft(cluster.draft);
+    if (!('spec' in draftSpec)) throw new ProblemError(draftSpec.problems[0].problem);
+    const isRetry = cluster.run !== undefined;
+    const run = new PretendRun(draftSpec.spec, { ...options, fail: isRetry ? undefined : options.fail });
     cluster.run = run;
     cluster.summary = { ...cluster.summary, stage: 'running', run: { id: run.id, startedAt: Date.now() } };
     void run.ended.then((outcome) => {
@@ -125,22 +125,22 @@ export function stageEngine(options: StageOptions): Engine {
     });
     return { run: run.id };
   };
-  const runOf = ({ dir }: { readonly dir: string }): PretendRun => {
-    const { run } = clusterOf(dir);
+  const getRun = ({ dir }: { readonly dir: string }): PretendRun => {
+    const { run } = getCluster(dir);
     if (run === undefined) throw new ProblemError(problem('engine.fault', { call: 'runs.follow', reason: 'no run' }));
     return run;
   };
-  const tellPaused = (dir: string, paused: boolean) => {
-    const { summary } = clusterOf(dir);
-    if (summary.run !== undefined) clusterOf(dir).summary = { ...summary, run: { ...summary.run, paused } };
+  const setPaused = (dir: string, paused: boolean) => {
+    const { summary } = getCluster(dir);
+    if (summary.run !== undefined) getCluster(dir).summary = { ...summary, run: { ...summary.run, paused } };
   };
-  if (options.begin) begin('/srv/barque/demo');
-  const nothing = () => Promise.resolve({});
+  if (options.begin) startRun('/srv/barque/demo');
+  const emptyResponse = () => Promise.resolve({});
 
   return {
     ...nothingMade,
     'application.info': () => Promise.resolve({ version: '0.1.0', host: 'web', home: '/srv/barque', settings: {} }),
-    'application.saveSettings': nothing,
+    'application.saveSettings': emptyResponse,
     'application.folder': ({ path = '/srv/barque' }) =>
       Promise.resolve({
         path,
@@ -154,15 +154,15 @@ export function stageEngine(options: StageOptions): Engine {
       }),
     'clusters.list': () =>
       Promise.resolve({ clusters: [...clusters.values()].map(({ summary }) => summary).reverse(), unusable: [] }),
-    'clusters.create': ({ name, purpose }) => Promise.resolve(make(name, false, emptyDraft(name, purpose)).summary),
-    'clusters.open': async ({ dir }) => Promise.resolve(clusterOf(dir).summary),
+    'clusters.create': ({ name, purpose }) => Promise.resolve(createCluster(name, false, emptyDraft(name, purpose)).summary),
+    'clusters.open': async ({ dir }) => Promise.resolve(getCluster(dir).summary),
     'clusters.forget': ({ dir }) => {
       clusters.delete(dir);
-      return nothing();
+      return emptyResponse();
     },
-    'clusters.record': nothing,
+    'clusters.record': emptyResponse,
     'clusters.pending': () => Promise.resolve({ changes: [], isInvalid: false, permanent: [] }),
-    'clusters.discard': ({ dir }) => Promise.resolve(clusterOf(dir).draft),
+    'clusters.discard': ({ dir }) => Promise.resolve(getCluster(dir).draft),
     'backups.list': ({ dir }) => Promise.resolve(savedBackups(dir)),
     'status.node': async function* () {
       yield await Promise.resolve({ type: 'details' as const, details: nodeDetails });
@@ -170,43 +170,43 @@ export function stageEngine(options: StageOptions): Engine {
     'status.log': async function* () {
       yield await Promise.resolve({ type: 'log' as const, lines: ['Started kubelet.service'] });
     },
-    'operations.replace': async ({ dir }) => Promise.resolve(begin(dir)),
+    'operations.replace': async ({ dir }) => Promise.resolve(startRun(dir)),
     'operations.rollBack': async function* ({ dir }) {
-      yield await Promise.resolve({ type: 'started' as const, ...begin(dir) });
+      yield await Promise.resolve({ type: 'started' as const, ...startRun(dir) });
     },
-    'handOver.setProject': nothing,
+    'handOver.setProject': emptyResponse,
     'practice.hosts': () => Promise.resolve([]),
-    'clusters.draft': async ({ dir }) => Promise.resolve(clusterOf(dir).draft),
+    'clusters.draft': async ({ dir }) => Promise.resolve(getCluster(dir).draft),
     'clusters.saveDraft': ({ dir, draft }) => {
-      clusterOf(dir).draft = draft;
-      return nothing();
+      getCluster(dir).draft = draft;
+      return emptyResponse();
     },
     'secrets.names': () => Promise.resolve(['ssh.password']),
-    'secrets.set': nothing,
+    'secrets.set': emptyResponse,
     'vault.state': () => Promise.resolve(window.location.search.includes('locked') ? ('locked' as const) : ('plain' as const)),
-    'vault.unlock': nothing,
-    'vault.lock': nothing,
-    'vault.protect': nothing,
+    'vault.unlock': emptyResponse,
+    'vault.lock': emptyResponse,
+    'vault.protect': emptyResponse,
     'vault.status': () => Promise.resolve({ state: 'plain' as const, secrets: 14, protectors: [], handedOver: [] }),
-    'vault.trustSystem': nothing,
+    'vault.trustSystem': emptyResponse,
     'vault.unlockBySystem': () => Promise.resolve({ opened: false }),
     'vault.handOver': ({ to }) => Promise.resolve({ to, secrets: 11, leftOut: [] }),
     'vault.forget': () => Promise.resolve({ secrets: 14, files: 2 }),
     'certificates.list': async function* (_, signal) {
       await pause(400, signal);
-      yield { type: 'certificates', certificates: found(), unreachable: [] };
+      yield { type: 'certificates', certificates: mockCertificates(), unreachable: [] };
     },
     'status.look': async function* ({ dir }, signal) {
       for (let ms = 400; ; ms = 2000) {
         await pause(ms, signal);
-        yield { type: 'status', status: lookAtCluster(clusterOf(dir).draft.nodes) };
+        yield { type: 'status', status: lookAtCluster(getCluster(dir).draft.nodes) };
       }
     },
     'status.scan': async function* (_, signal) {
       await pause(120, signal);
       yield { type: 'scan', all: 0, recommended: 0, differing: [], listeners: [], unreachable: [] };
     },
-    'certificates.renew': async ({ dir }) => Promise.resolve(begin(dir)),
+    'certificates.renew': async ({ dir }) => Promise.resolve(startRun(dir)),
     'operations.preview': async function* (_, signal) {
       yield { type: 'doing', what: 'reach' };
       await pause(120, signal);
@@ -216,12 +216,12 @@ export function stageEngine(options: StageOptions): Engine {
       await pause(120, signal);
       yield repairPlan(discardEdits);
     },
-    'repair.begin': async ({ dir }) => Promise.resolve(begin(dir)),
+    'repair.begin': async ({ dir }) => Promise.resolve(startRun(dir)),
     'recovery.sync': async function* () {
       yield await Promise.reject(new Error('no test here brings a workspace up to date'));
     },
     'recovery.start': async function* ({ dir }) {
-      const { draft } = clusterOf(dir);
+      const { draft } = getCluster(dir);
       yield await Promise.resolve({
         type: 'recovered' as const,
         name: draft.name,
@@ -229,7 +229,7 @@ export function stageEngine(options: StageOptions): Engine {
         warnings: [],
       });
     },
-    'operations.begin': async ({ dir }) => Promise.resolve(begin(dir)),
+    'operations.begin': async ({ dir }) => Promise.resolve(startRun(dir)),
     'bundles.open': ({ path }) =>
       path.includes('missing')
         ? Promise.reject(new ProblemError(problem('engine.fault', { call: 'bundles.open', reason: path })))
@@ -248,10 +248,10 @@ export function stageEngine(options: StageOptions): Engine {
     'documents.workbook': ({ name }) => Promise.resolve({ name: `${name}.xlsx`, content: '' }),
     'documents.readNodes': () => Promise.resolve({ sheets: [], rows: [] }),
     'hosts.survey': async function* ({ dir, spec: text, hosts }: Input<'hosts.survey'>, signal: AbortSignal) {
-      const nodes = text === '' ? clusterOf(dir).draft.nodes : parsed(text).nodes;
-      const wanted = nodes.filter(({ name }) => hosts === undefined || hosts.includes(name));
-      for (const { name } of wanted) yield { type: 'connecting', host: name };
-      for (const { name, address } of wanted) {
+      const nodes = text === '' ? getCluster(dir).draft.nodes : parseOrThrow(text).nodes;
+      const targets = nodes.filter(({ name }) => hosts === undefined || hosts.includes(name));
+      for (const { name } of targets) yield { type: 'connecting', host: name };
+      for (const { name, address } of targets) {
         if (name === 'm1' && !trusted.has(dir)) {
           const id = `trust-${name}`;
           const ask = {
@@ -260,30 +260,30 @@ export function stageEngine(options: StageOptions): Engine {
             fingerprint: 'SHA256:u9hKz1Q3cVbYw0xN7dJ8fR2mT5pL6sA4eG1iO3kB0yU',
           } as const;
           yield { type: 'question', question: { id, host: name, ask } };
-          const answer = await new Promise<string[] | null>((resolve) => answered.set(id, resolve));
+          const answer = await new Promise<string[] | null>((resolve) => pendingAnswers.set(id, resolve));
           if (answer === null) continue;
           trusted.add(dir);
         }
         await pause(40, signal);
         yield { type: 'connected', host: name };
-        yield { type: 'facts', host: name, facts: lookAt(name, address) };
+        yield { type: 'facts', host: name, facts: mockFacts(name, address) };
       }
     },
     'hosts.seen': async ({ dir }) =>
       Promise.resolve(
-        clusterOf(dir).draft.nodes.map(({ name, address }) => ({ host: name, address, facts: lookAt(name, address) })),
+        getCluster(dir).draft.nodes.map(({ name, address }) => ({ host: name, address, facts: mockFacts(name, address) })),
       ),
     'questions.answer': ({ id, answers }) => {
-      answered.get(id)?.(answers);
-      return nothing();
+      pendingAnswers.get(id)?.(answers);
+      return emptyResponse();
     },
-    'hosts.forgetKey': nothing,
+    'hosts.forgetKey': emptyResponse,
     'plans.preview': async function* ({ spec: text }, signal) {
       for (const what of ['reach', 'survey', 'check', 'plan', 'compare'] as const) {
         yield { type: 'doing', what };
         await pause(120, signal);
       }
-      const spec = parsed(text);
+      const spec = parseOrThrow(text);
       const { steps } = planFor(spec);
       yield {
         type: 'steps',
@@ -307,32 +307,32 @@ export function stageEngine(options: StageOptions): Engine {
       };
       yield { type: 'plan', warnings: [], steps: [], markdown: '', shell: '' };
     },
-    'runs.start': async ({ dir }) => Promise.resolve(begin(dir)),
-    'runs.verify': async ({ dir }) => Promise.resolve(begin(dir)),
-    'runs.resume': async ({ dir }) => Promise.resolve(begin(dir)),
-    'runs.follow': async function* (which, signal) {
-      if (which.run === drill.id) yield { type: 'events', events: [...failedDrill] };
-      else yield* runOf(which).follow(signal);
+    'runs.start': async ({ dir }) => Promise.resolve(startRun(dir)),
+    'runs.verify': async ({ dir }) => Promise.resolve(startRun(dir)),
+    'runs.resume': async ({ dir }) => Promise.resolve(startRun(dir)),
+    'runs.follow': async function* (input, signal) {
+      if (input.run === drill.id) yield { type: 'events', events: [...failedDrill] };
+      else yield* getRun(input).follow(signal);
     },
     'runs.list': ({ dir }) => {
-      const { run } = clusterOf(dir).summary;
+      const { run } = getCluster(dir).summary;
       return Promise.resolve(run === undefined ? [] : [{ ...run, live: run.outcome === undefined }, drill]);
     },
-    'runs.pause': (which) => {
-      runOf(which).paused = true;
-      tellPaused(which.dir, true);
-      return nothing();
+    'runs.pause': (input) => {
+      getRun(input).paused = true;
+      setPaused(input.dir, true);
+      return emptyResponse();
     },
-    'runs.continue': (which) => {
-      runOf(which).paused = false;
-      tellPaused(which.dir, false);
-      return nothing();
+    'runs.continue': (input) => {
+      getRun(input).paused = false;
+      setPaused(input.dir, false);
+      return emptyResponse();
     },
-    'runs.cancel': (which) => {
-      runOf(which).cancel();
-      return nothing();
+    'runs.cancel': (input) => {
+      getRun(input).cancel();
+      return emptyResponse();
     },
-    'runs.log': async ({ dir, step, from, count }) => Promise.resolve(runOf({ dir }).log(step, from, count)),
+    'runs.log': async ({ dir, step, from, count }) => Promise.resolve(getRun({ dir }).log(step, from, count)),
     'handOver.summary': () =>
       Promise.resolve({
         endpoint: 'https://10.0.0.5:6443',
@@ -351,10 +351,10 @@ export function stageEngine(options: StageOptions): Engine {
         files: [{ path: 'admin.conf', size: 5600 }],
         owner: '',
         project: { customer: '', project: '' },
-        report: '# Report\n\nEverything stands.\n',
+        report: '# Report\n\nThe cluster is running.\n',
       }),
-    'handOver.setOwner': nothing,
-    'notify.test': nothing,
+    'handOver.setOwner': emptyResponse,
+    'notify.test': emptyResponse,
     'support.make': async function* () {
       yield await Promise.resolve({
         type: 'made' as const,
@@ -369,16 +369,16 @@ export function stageEngine(options: StageOptions): Engine {
     'handOver.export': () => Promise.resolve({ path: '/srv/barque/demo/exports/demo.zip', size: 184_000 }),
     'handOver.document': () => Promise.resolve({ path: '/srv/barque/demo/exports/demo.docx', size: 41_000 }),
     'practice.start': ({ masters, workers, purpose }) =>
-      Promise.resolve(make('practice', true, { ...practiceDraft(masters, workers), purpose }).summary),
+      Promise.resolve(createCluster('practice', true, { ...practiceDraft(masters, workers), purpose }).summary),
     'practice.faults': () => Promise.resolve([]),
-    'practice.inject': nothing,
-    'practice.damage': nothing,
-    'practice.mend': nothing,
+    'practice.inject': emptyResponse,
+    'practice.damage': emptyResponse,
+    'practice.mend': emptyResponse,
   };
 }
 
 /** The facts of a simulated host; some cause findings. */
-const lookAt = (name: string, address: string) =>
+const mockFacts = (name: string, address: string) =>
   factsOf(name, address, {
     skewMs: name === 'm2' ? 4200 : 0,
     hostname: name === 'w2' ? 'localhost' : name,
@@ -387,7 +387,7 @@ const lookAt = (name: string, address: string) =>
     ...(name === 'w3' && { kernel: '4.18.0-553.el8_10.x86_64', present: ['/run/docker.sock', '/etc/kubernetes/admin.conf'] }),
   });
 
-const found = (): FoundCertificate[] => [
+const mockCertificates = (): FoundCertificate[] => [
   ...['m1', 'm2', 'm3'].flatMap((host, n) =>
     (['apiserver', 'etcd', 'kubelet', 'front-proxy'] as const).map((group) => ({
       host,

@@ -1,7 +1,7 @@
 import type { EngineApi } from '../../shared/contract/engine-api.ts';
 import type { bundleBuilds } from '../../shared/contract/bundle-builds.ts';
 
-/** An engine that has never built a bundle. */
+/** The bundle build calls of an engine that has never built a bundle. */
 export const nothingMade: Pick<EngineApi<AbortSignal>, keyof typeof bundleBuilds> = {
   'making.start': () => Promise.resolve({}),
   'making.follow': async function* () {

@@ -5,7 +5,7 @@ import { problem } from '../../shared/problems/problem.ts';
 import type { RunEventBody, RunEvent, RunOutcome, StepSummary } from '../../shared/operations/run/event.ts';
 import { planFor } from '../fixtures/site.ts';
 
-/** Waits, or ends with the signal. */
+/** Sleeps; rejects if the signal is aborted. */
 export const pause = (ms: number, signal: AbortSignal): Promise<void> =>
   new Promise((resolve, reject) => {
     signal.throwIfAborted();
@@ -16,8 +16,8 @@ export const pause = (ms: number, signal: AbortSignal): Promise<void> =>
     });
   });
 
-const tick = 20;
-const width = 8;
+const tickMs = 20;
+const concurrency = 8;
 
 /** A simulated run: its steps finish one after the other, with the given number of events a second. */
 export class PretendRun {
@@ -27,14 +27,14 @@ export class PretendRun {
   readonly #events: RunEvent[] = [];
   readonly #lines = new Map<string, { at: number; line: string }[]>();
   #cancelled = false;
-  #over = false;
+  #isFinished = false;
 
   constructor(
     spec: ClusterSpec,
     options: { readonly steps?: number | undefined; readonly rate: number; readonly fail?: string | undefined },
   ) {
-    const steps = options.steps === undefined ? planned(spec) : invented(spec, options.steps);
-    this.#put({ type: 'run-started', run: this.id, cluster: spec.name, steps });
+    const steps = options.steps === undefined ? realPlanSteps(spec) : syntheticSteps(spec, options.steps);
+    this.#emit({ type: 'run-started', run: this.id, cluster: spec.name, steps });
     this.ended = this.#play(steps, options);
   }
 
@@ -53,17 +53,17 @@ export class PretendRun {
       const events = this.#events.slice(from);
       from += events.length;
       if (events.length > 0) yield { type: 'events', events };
-      if (this.#over && from === this.#events.length) return;
-      await pause(tick, signal);
+      if (this.#isFinished && from === this.#events.length) return;
+      await pause(tickMs, signal);
     }
   }
 
-  #put(happening: RunEventBody): void {
-    this.#events.push({ at: Date.now(), ...happening });
-    if (happening.type !== 'step-output') return;
-    const lines = this.#lines.get(happening.step) ?? [];
-    lines.push({ at: Date.now(), line: happening.line });
-    this.#lines.set(happening.step, lines);
+  #emit(event: RunEventBody): void {
+    this.#events.push({ at: Date.now(), ...event });
+    if (event.type !== 'step-output') return;
+    const lines = this.#lines.get(event.step) ?? [];
+    lines.push({ at: Date.now(), line: event.line });
+    this.#lines.set(event.step, lines);
   }
 
   async #play(
@@ -72,48 +72,48 @@ export class PretendRun {
   ): Promise<RunOutcome> {
     const waiting = [...steps];
     const running: { step: StepSummary; left: number }[] = [];
-    const forever = new AbortController().signal;
+    const neverAborted = new AbortController().signal;
     while ((waiting.length > 0 && !this.#cancelled) || running.length > 0) {
-      await pause(tick, forever);
-      for (let n = 0; n < (rate * tick) / 1000; n++) {
-        while (running.length < width && waiting.length > 0 && !this.paused && !this.#cancelled) {
+      await pause(tickMs, neverAborted);
+      for (let n = 0; n < (rate * tickMs) / 1000; n++) {
+        while (running.length < concurrency && waiting.length > 0 && !this.paused && !this.#cancelled) {
           const step = waiting.shift();
           if (step === undefined) break;
           running.push({ step, left: 6 });
-          this.#put({ type: 'step-started', step: step.id });
+          this.#emit({ type: 'step-started', step: step.id });
         }
-        const one = running[n % Math.max(1, running.length)];
-        if (one === undefined) break;
-        one.left--;
-        const { id, title, host } = one.step;
-        if (one.left === 4) this.#put({ type: 'resource-changing', step: id, what: 'file /etc/hosts' });
-        else if (one.left === 3) this.#put({ type: 'step-progress', step: id, sent: 5e7, total: 1e8 });
-        else if (one.left === 2) this.#put({ type: 'step-waiting', step: id, what: 'nodes-ready: w1' });
-        else if (one.left > 0) this.#put({ type: 'step-output', step: id, line: `[${title}] working on ${host}` });
-        if (one.left > 0) continue;
-        running.splice(running.indexOf(one), 1);
+        const current = running[n % Math.max(1, running.length)];
+        if (current === undefined) break;
+        current.left--;
+        const { id, title, host } = current.step;
+        if (current.left === 4) this.#emit({ type: 'resource-changing', step: id, what: 'file /etc/hosts' });
+        else if (current.left === 3) this.#emit({ type: 'step-progress', step: id, sent: 5e7, total: 1e8 });
+        else if (current.left === 2) this.#emit({ type: 'step-waiting', step: id, what: 'nodes-ready: w1' });
+        else if (current.left > 0) this.#emit({ type: 'step-output', step: id, line: `[${title}] working on ${host}` });
+        if (current.left > 0) continue;
+        running.splice(running.indexOf(current), 1);
         if (title === 'join' && host === fail) {
           const failed = problem(
             'check.firewall',
             { services: ['firewalld'] },
             { host, evidence: ['[preflight] running checks', 'error: timed out'] },
           );
-          this.#put({ type: 'step-finished', step: id, outcome: 'failed', problems: [failed] });
-          this.#put({ type: 'run-finished', outcome: 'failed', problems: [failed] });
-          this.#over = true;
+          this.#emit({ type: 'step-finished', step: id, outcome: 'failed', problems: [failed] });
+          this.#emit({ type: 'run-finished', outcome: 'failed', problems: [failed] });
+          this.#isFinished = true;
           return 'failed';
         }
-        this.#put({ type: 'step-finished', step: id, outcome: 'changed', problems: [] });
+        this.#emit({ type: 'step-finished', step: id, outcome: 'changed', problems: [] });
       }
     }
     const outcome = this.#cancelled ? 'cancelled' : 'success';
-    this.#put({ type: 'run-finished', outcome, problems: [] });
-    this.#over = true;
+    this.#emit({ type: 'run-finished', outcome, problems: [] });
+    this.#isFinished = true;
     return outcome;
   }
 }
 
-const planned = (spec: ClusterSpec): StepSummary[] =>
+const realPlanSteps = (spec: ClusterSpec): StepSummary[] =>
   planFor(spec).steps.map(({ id, phase, title, host }) => ({
     id,
     phase,
@@ -121,11 +121,11 @@ const planned = (spec: ClusterSpec): StepSummary[] =>
     host,
   }));
 
-const invented = (spec: ClusterSpec, each: number): StepSummary[] =>
-  Array.from({ length: each }, (_, n) => n).flatMap((n) =>
+const syntheticSteps = (spec: ClusterSpec, stepsPerNode: number): StepSummary[] =>
+  Array.from({ length: stepsPerNode }, (_, n) => n).flatMap((n) =>
     spec.nodes.map(({ name }) => ({
       id: `step-${n}/${name}`,
-      phase: phases[Math.min(phases.length - 1, 2 + Math.floor((n * (phases.length - 2)) / each))] ?? 'prepare',
+      phase: phases[Math.min(phases.length - 1, 2 + Math.floor((n * (phases.length - 2)) / stepsPerNode))] ?? 'prepare',
       title: `step-${n}`,
       host: name,
     })),

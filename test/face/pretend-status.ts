@@ -7,53 +7,55 @@ import type { NodeDetails } from '../../shared/cluster/node-details.ts';
 import type { OperationPreview } from '../../shared/contract/operations.ts';
 import type { SavedBackup } from '../../shared/contract/clusters.ts';
 
-/** The status of a cluster with these nodes, of which the last master is not reached. */
+/** Builds the status of a cluster with these nodes, in which the last master is unreachable. */
 export function lookAtCluster(nodes: readonly NodeDraft[]): ClusterStatus {
   const masters = nodes.filter(({ roles }) => roles !== 'worker').map(({ name }) => name);
-  const away = masters.at(-1) ?? '';
+  const unreachable = masters.at(-1) ?? '';
   return {
     at: Date.now(),
-    state: { kind: 'degraded', away: [{ host: away, how: 'unreached' }] },
+    state: { kind: 'degraded', away: [{ host: unreachable, how: 'unreached' }] },
     health: {
       verdict: 'failing',
       works: 'no',
       masters: masters.map((host) =>
-        host === away ? { host, survives: 'yes', lacks: [] } : { host, survives: 'no', lacks: ['quorum'] },
+        host === unreachable ? { host, survives: 'yes', lacks: [] } : { host, survives: 'no', lacks: ['quorum'] },
       ),
       tolerates: 0,
-      reboots: nodes.map(({ name }) => ({ host: name, comesBack: name === away ? 'unknown' : 'yes' })),
+      reboots: nodes.map(({ name }) => ({ host: name, comesBack: name === unreachable ? 'unknown' : 'yes' })),
       findings: [
         {
           question: 'works',
           severity: 'critical',
-          problem: problem('health.host-unreachable', { node: 'other' }, { host: away }),
+          problem: problem('health.host-unreachable', { node: 'other' }, { host: unreachable }),
         },
-        // one of its own for each worker, so that a large cluster has hundreds
-        ...nodes.slice(masters.length).map(({ name: host }, at): HealthFinding => ({
+        // a distinct finding for each worker, so that a large cluster has hundreds
+        ...nodes.slice(masters.length).map(({ name: host }, index): HealthFinding => ({
           question: 'works',
           severity: 'advice',
-          problem: problem('health.disk-low', { path: '/', free: 11e9 - at * 1e6, size: 80e9 }, { host }),
+          problem: problem('health.disk-low', { path: '/', free: 11e9 - index * 1e6, size: 80e9 }, { host }),
         })),
       ],
     },
     hosts: nodes.map(({ name, address, roles }) => {
-      const reached = name !== away;
+      const reached = name !== unreachable;
       const usage = { cpus: 8, load: Math.random() * 4, memory: { free: 9e9, size: 32e9 }, disk: { free: 61e9, size: 80e9 } };
-      const known = { name, hostname: name, address, reached, roles: [roles === 'worker' ? roles : ('master' as const)] };
-      return reached ? { ...known, belongs: 'here', usage } : { ...known, belongs: 'unknown' };
+      const base = { name, hostname: name, address, reached, roles: [roles === 'worker' ? roles : ('master' as const)] };
+      return reached ? { ...base, belongs: 'here', usage } : { ...base, belongs: 'unknown' };
     }),
-    nodes: nodes.map(({ name, address }) => ({ name, uid: name, ready: name !== away, address, version: 'v1.34.4' })),
+    nodes: nodes.map(({ name, address }) => ({ name, uid: name, ready: name !== unreachable, address, version: 'v1.34.4' })),
     etcd: masters.map((host, index) =>
-      host === away
+      host === unreachable
         ? { host, state: 'unknown' }
         : { host, state: 'healthy', leads: index === 0, version: '3.6.5', revision: '118204', dbSize: 20_480_000 },
     ),
-    apiServers: masters.map((host) => ({ host, state: host === away ? 'unknown' : 'answers' })),
+    apiServers: masters.map((host) => ({ host, state: host === unreachable ? 'unknown' : 'answers' })),
     vip: { address: '10.0.0.5', holders: masters.slice(0, 1) },
-    problems: [problem('ssh.connection-lost', { address: '10.0.0.13', reason: 'closed' }, { host: away })],
+    problems: [problem('ssh.connection-lost', { address: '10.0.0.13', reason: 'closed' }, { host: unreachable })],
     skipped: [],
     backups: ['20261122-093005', '20261121-093005'].map((name) => ({ name, at: timeOf(name), former: false })),
-    etcdDisks: masters.filter((host) => host !== away).map((host, index) => ({ host, free: 61e9 - index * 12e9, size: 80e9 })),
+    etcdDisks: masters
+      .filter((host) => host !== unreachable)
+      .map((host, index) => ({ host, free: 61e9 - index * 12e9, size: 80e9 })),
     expires: {
       certificate: 'pki.apiserver.m2.crt',
       host: 'm2',

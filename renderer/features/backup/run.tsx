@@ -8,20 +8,20 @@ import { backupWords } from './words.ts';
 
 export const backUpRun: RunExtension = { Result: SavedBackup };
 
-/** The size and the path of the backup that a run has made. */
+/** The size and path of the backup that a run created. */
 function SavedBackup({ run: { backup } }: { readonly run: RunName }) {
-  const words = useWords(backupWords);
+  const messages = useWords(backupWords);
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const [backups] = useCall(`${dir} ${backup ?? ''}`, async (engine, signal) =>
     backup === undefined ? [] : engine['backups.list']({ dir }, signal),
   );
-  const made = backups.state === 'answered' ? backups.answer.find(({ name }) => name === backup) : undefined;
-  if (made === undefined) return null;
+  const created = backups.state === 'answered' ? backups.answer.find(({ name }) => name === backup) : undefined;
+  if (created === undefined) return null;
   return (
     <p className="banner ok" role="status">
       <span>
-        {words.saved(bytes(made.size, language), made.tested)} <code className="long">{made.path}</code>
+        {messages.saved(bytes(created.size, language), created.tested)} <code className="long">{created.path}</code>
       </span>
     </p>
   );

@@ -8,11 +8,11 @@ import { useCluster, useEdit } from '../../store/use-cluster.tsx';
 import { type Alike, saidOf } from './group-findings.ts';
 
 /**
- * Asks for the name and the reason of whoever accepts a finding. It is accepted for all its hosts, and only for the present
- * bundle.
+ * Prompts for the name and reason of whoever accepts a finding. The acceptance covers all hosts of the finding, and only the
+ * current bundle.
  */
-export function AcceptDialog({ alike, close }: { readonly alike: Alike; readonly close: () => void }) {
-  const words = useWords(steps);
+export function AcceptDialog({ alike: group, close }: { readonly alike: Alike; readonly close: () => void }) {
+  const messages = useWords(steps);
   const edit = useEdit();
   const manifest = useCluster(({ bundle }) => (bundle.state === 'open' ? bundle.digest : undefined));
   const [by, setBy] = useState('');
@@ -20,9 +20,9 @@ export function AcceptDialog({ alike, close }: { readonly alike: Alike; readonly
   const [customer, setCustomer] = useState('');
   const [ticket, setTicket] = useState('');
   const [deadline, setDeadline] = useState('');
-  const complete = by.trim() !== '' && reason.trim() !== '';
+  const isComplete = by.trim() !== '' && reason.trim() !== '';
   const accept = () => {
-    const given = alike.map(({ check, problem: { code, host } }) => ({
+    const acceptances = group.map(({ check, problem: { code, host } }) => ({
       check,
       code,
       by: by.trim(),
@@ -33,26 +33,26 @@ export function AcceptDialog({ alike, close }: { readonly alike: Alike; readonly
       ...(host === undefined ? {} : { host }),
       ...(manifest === undefined ? {} : { manifest }),
     }));
-    edit((draft) => ({ ...draft, accepted: [...draft.accepted, ...given] }));
+    edit((draft) => ({ ...draft, accepted: [...draft.accepted, ...acceptances] }));
     close();
   };
   return (
     <FormDialog
-      title={words.acceptTitle}
+      title={messages.acceptTitle}
       does={{ run: accept, busy: false, problems: [] }}
-      word={words.accept}
-      ready={complete}
+      word={messages.accept}
+      ready={isComplete}
       close={close}
     >
       <ProblemCard
-        problem={saidOf(alike)}
-        hosts={alike.flatMap(({ problem: { host } }) => host ?? [])}
-        severity={alike[0].severity}
+        problem={saidOf(group)}
+        hosts={group.flatMap(({ problem: { host } }) => host ?? [])}
+        severity={group[0].severity}
       />
-      <p className="quiet">{words.acceptLead}</p>
+      <p className="quiet">{messages.acceptLead}</p>
       <div className="open-point">
         <TextInput
-          label={words.by}
+          label={messages.by}
           required
           maxLength={200}
           data-autofocus
@@ -60,19 +60,19 @@ export function AcceptDialog({ alike, close }: { readonly alike: Alike; readonly
           onChange={(event) => setBy(event.currentTarget.value)}
         />
         <TextInput
-          label={words.customer}
+          label={messages.customer}
           maxLength={200}
           value={customer}
           onChange={(event) => setCustomer(event.currentTarget.value)}
         />
         <TextInput
-          label={words.ticket}
+          label={messages.ticket}
           maxLength={200}
           value={ticket}
           onChange={(event) => setTicket(event.currentTarget.value)}
         />
         <TextInput
-          label={words.deadline}
+          label={messages.deadline}
           type="date"
           max="9999-12-31"
           value={deadline}
@@ -80,7 +80,7 @@ export function AcceptDialog({ alike, close }: { readonly alike: Alike; readonly
         />
       </div>
       <Textarea
-        label={words.reason}
+        label={messages.reason}
         required
         maxLength={2000}
         rows={2}

@@ -1,7 +1,9 @@
 import type { FieldProblem } from '../../../shared/spec/draft/spec.ts';
 import { same } from '../../components/same.ts';
 
-/** A CIDR that contains several addresses of the spec is one mistake, in the CIDR's field. */
+/**
+ * Merges problems that have one cause: a CIDR that contains several addresses of the spec is reported once, on the CIDR's field.
+ */
 export const byCause = (problems: readonly FieldProblem[]): FieldProblem[] =>
   same(problems, ({ problem, places }) =>
     problem.code === 'spec.address-in-network' ? [problem.code, problem.params['network']] : [problem, places],

@@ -3,53 +3,52 @@ import type { Acceptance } from '../../../shared/spec/draft/draft.ts';
 import { TablePanel } from '../../components/table-panel.tsx';
 import { checksWords } from '../../locales/checks.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import { namedChecks, nameOfCheck } from './named-checks.ts';
-import { resultsOf, type Result, urgencyOf } from './results.ts';
+import { namedChecks, nameOfCheck, resultsOf, urgencyOf, type Result } from './results.ts';
 
 const tones = { passed: 'quiet', accepted: 'chip', warning: 'chip warn', blocker: 'chip bad' } satisfies Record<
   Result['result'],
   string
 >;
 
-/** Every check that was made, with its result: what an acceptance asks for. */
+/** A table of all checks that ran and their results, as needed for an acceptance test. */
 export function Checked({
   findings,
   accepted,
   hosts,
   byHost,
-  without,
+  without: skippedChecks,
 }: {
   readonly findings: readonly Finding[];
   readonly accepted: readonly Acceptance[];
   readonly hosts: readonly string[];
-  /** One line for each host, or else for each check. */
+  /** Whether there is a row per host instead of a row per check. */
   readonly byHost: boolean;
-  /** The checks that were not made. */
+  /** The ids of the checks that did not run. */
   readonly without: readonly string[];
 }) {
-  const words = useWords(checksWords);
+  const messages = useWords(checksWords);
   const language = useLanguage();
-  const nameOf = (check: string) => nameOfCheck(check, language);
-  const made = namedChecks.map(({ id }) => id).filter((id) => !without.includes(id));
-  const rows = resultsOf(findings, accepted, { hosts, checks: made })[byHost ? 'hosts' : 'checks'];
+  const checkName = (check: string) => nameOfCheck(check, language);
+  const checkIds = namedChecks.map(({ id }) => id).filter((id) => !skippedChecks.includes(id));
+  const rows = resultsOf(findings, accepted, { hosts, checks: checkIds })[byHost ? 'hosts' : 'checks'];
   return (
     <TablePanel
-      title={words.checked}
-      aside={<span className="quiet">{words.checkedSum(made.length, hosts.length)}</span>}
-      heads={[byHost ? words.host : words.check, words.result, '']}
+      title={messages.checked}
+      aside={<span className="quiet">{messages.checkedSummary(checkIds.length, hosts.length)}</span>}
+      heads={[byHost ? messages.host : messages.check, messages.result, '']}
       rows={rows}
       urgency={({ result }) => urgencyOf(result)}
       first={namedChecks.length}
-      textOf={({ name, result, about }) => [nameOf(name), words.results[result], ...about.map(nameOf)].join(' ')}
+      textOf={({ name, result, about }) => [checkName(name), messages.results[result], ...about.map(checkName)].join(' ')}
     >
       {({ name, result, about }) => (
         <tr key={name}>
-          <td className={byHost ? 'mono whole' : 'whole'}>{byHost ? name : nameOf(name)}</td>
+          <td className={byHost ? 'mono whole' : 'whole'}>{byHost ? name : checkName(name)}</td>
           <td className="whole">
-            <span className={tones[result]}>{words.results[result]}</span>
+            <span className={tones[result]}>{messages.results[result]}</span>
           </td>
           <td className={byHost ? 'rest' : 'rest mono'}>
-            {about.map((one) => (byHost ? nameOf(one) : one)).join(byHost ? ' · ' : ' ')}
+            {about.map((subject) => (byHost ? checkName(subject) : subject)).join(byHost ? ' · ' : ' ')}
           </td>
         </tr>
       )}

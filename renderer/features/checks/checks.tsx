@@ -25,14 +25,14 @@ import { FixDialog } from './fix-dialog.tsx';
 import { type Alike, alike, groupFindings, type Grouping, type Weight, weightOf } from './group-findings.ts';
 import { CleanReturned } from '../confirm/clean-returned.tsx';
 
-/** Every finding as a card: what was found, what it means, what to do. Some can be accepted. */
+/** The preflight screen: a card for each finding, with its consequences and remedies. Some blockers can be accepted. */
 export function Checks() {
-  const words = useWords(steps);
-  const named = useWords(checksWords);
+  const messages = useWords(steps);
+  const checksLabels = useWords(checksWords);
   const common = useWords(shared);
   const titles = useWords(shell).steps;
   const store = useClusterStore();
-  const drafted = useSpec();
+  const draftSpec = useSpec();
   const hosts = useDeferredValue(useCluster((state) => state.hosts));
   const bundle = useCluster((state) => state.bundle);
   const summary = useCluster((state) => state.summary);
@@ -44,78 +44,84 @@ export function Checks() {
   const [grouping, setGrouping] = useState<Grouping>('severity');
   const [fixing, setFixing] = useState(false);
   const [accepting, setAccepting] = useState<Alike | undefined>(undefined);
-  const spec = 'spec' in drafted ? drafted.spec : undefined;
-  const { findings, unknown, lacking, details } = useMemo(
-    () => (spec === undefined ? nothingFound : findingsOf(spec, { hosts, bundle, summary, record })),
+  const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
+  const {
+    findings,
+    unknown: uncheckedHosts,
+    lacking: missingHosts,
+    details,
+  } = useMemo(
+    () => (spec === undefined ? noFindings : findingsOf(spec, { hosts, bundle, summary, record })),
     [spec, hosts, bundle, summary, record],
   );
-  const { unmade, byItself, xray } = useMemo(details, [details]);
-  const failed = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
+  const { unmade: skippedChecks, byItself: autoFixes, xray: connectivity } = useMemo(details, [details]);
+  const hostProblems = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
   const blockers = alike(unacceptedBlockers(findings, accepted), accepted);
-  const weighing = (weight: Weight) => alike(findings, accepted).filter(([one]) => weightOf(one, accepted) === weight);
-  const [warnings, taken] = [weighing('warning'), weighing('accepted')];
+  const groupsWithSeverity = (severity: Weight) =>
+    alike(findings, accepted).filter(([one]) => weightOf(one, accepted) === severity);
+  const [warnings, acceptedGroups] = [groupsWithSeverity('warning'), groupsWithSeverity('accepted')];
 
   const survey = (only?: readonly string[]) => {
-    if ('text' in drafted) void store.getState().survey(drafted.text, only);
+    if ('text' in draftSpec) void store.getState().survey(draftSpec.text, only);
   };
-  const known = (spec?.nodes.length ?? 0) - unknown.length;
-  const notReached = unknown.filter((name) => hosts.get(name)?.state === 'failed').length;
-  const notAsked = unknown.length - notReached;
+  const checkedCount = (spec?.nodes.length ?? 0) - uncheckedHosts.length;
+  const unreachableCount = uncheckedHosts.filter((name) => hosts.get(name)?.state === 'failed').length;
+  const unprobedCount = uncheckedHosts.length - unreachableCount;
   const fixes = useMemo(() => {
     const facts = [...hosts].flatMap(([name, host]) => (host.state === 'known' ? [[name, host.facts] as const] : []));
     return fixesOf(findings, draft, new Map(facts));
   }, [findings, draft, hosts]);
-  const ready = spec !== undefined && bundle.state === 'open' && lacking.length === 0 && blockers.length === 0;
-  const lost = lacking.filter((name) => hosts.get(name)?.state === 'failed').length;
-  const why =
+  const canContinue = spec !== undefined && bundle.state === 'open' && missingHosts.length === 0 && blockers.length === 0;
+  const unreachableRequired = missingHosts.filter((name) => hosts.get(name)?.state === 'failed').length;
+  const actionHint =
     bundle.state !== 'open'
-      ? words.packageFirst
-      : lost > 0
-        ? words.notReached(lost)
-        : lacking.length > 0
-          ? words.unknown(lacking.length)
+      ? messages.bundleFirst
+      : unreachableRequired > 0
+        ? messages.notReached(unreachableRequired)
+        : missingHosts.length > 0
+          ? messages.unknown(missingHosts.length)
           : blockers.length > 0
-            ? words.blocked
+            ? messages.blocked
             : undefined;
   // the most useful next action: missing facts are needed before findings can be resolved
-  const first = ready ? 'go-on' : unknown.length === 0 && fixes.length > 0 ? 'fix' : 'check';
+  const primaryAction = canContinue ? 'continue' : uncheckedHosts.length === 0 && fixes.length > 0 ? 'fix' : 'check';
 
   return (
     <Screen
       title={titles.checks}
-      lead={words.checksLead}
+      lead={messages.checksLead}
       aside={
         <SegmentedControl
           size="xs"
-          aria-label={words.groupBy}
+          aria-label={messages.groupBy}
           value={grouping}
           onChange={(to) => startTransition(() => setGrouping(to))}
           data={[
-            { value: 'severity' as const, label: words.bySeverity },
-            { value: 'host' as const, label: words.byHost },
-            { value: 'check' as const, label: words.byCheck },
+            { value: 'severity' as const, label: messages.bySeverity },
+            { value: 'host' as const, label: messages.byHost },
+            { value: 'check' as const, label: messages.byCheck },
           ]}
         />
       }
-      why={why}
+      why={actionHint}
       actions={
         <>
-          {'text' in drafted && (
-            <Button variant="subtle" onClick={() => saveText('cluster.yaml', 'application/yaml', drafted.text)}>
-              {named.saveForSite}
+          {'text' in draftSpec && (
+            <Button variant="subtle" onClick={() => saveText('cluster.yaml', 'application/yaml', draftSpec.text)}>
+              {checksLabels.saveForSite}
             </Button>
           )}
           <Button
-            variant={first === 'check' ? 'filled' : 'default'}
+            variant={primaryAction === 'check' ? 'filled' : 'default'}
             loading={surveying}
             disabled={spec === undefined}
             onClick={() => survey()}
           >
-            {known > 0 ? words.checkAll : words.checkNow}
+            {checkedCount > 0 ? messages.checkAll : messages.checkNow}
           </Button>
           <Button
-            variant={first === 'go-on' ? 'filled' : 'default'}
-            disabled={!ready}
+            variant={primaryAction === 'continue' ? 'filled' : 'default'}
+            disabled={!canContinue}
             onClick={() => goTo({ page: 'cluster', dir: summary.dir, step: 'confirm' })}
           >
             {common.next}
@@ -123,31 +129,42 @@ export function Checks() {
         </>
       }
     >
-      {'problems' in drafted && <DraftWrong problems={drafted.problems} />}
-      {known > 0 && (
+      {'problems' in draftSpec && <DraftWrong problems={draftSpec.problems} />}
+      {checkedCount > 0 && (
         <div className="counts" role="status">
-          {notReached > 0 && <span className="chip bad">{words.notReached(notReached)}</span>}
-          <span className={blockers.length > 0 ? 'chip bad' : ready ? 'chip ok' : 'chip'}>{words.blockers(blockers.length)}</span>
-          <span className={warnings.length > 0 ? 'chip warn' : 'chip'}>{words.warnings(warnings.length)}</span>
-          {taken.length > 0 && <span className="chip">{words.acceptedCount(taken.length)}</span>}
-          {notAsked > 0 && <span className="chip">{words.unknown(notAsked)}</span>}
-          {findings.length + byItself.length > 0 && (
-            <Button className="end" size="xs" variant={first === 'fix' ? 'filled' : 'default'} onClick={() => setFixing(true)}>
-              {named.fix(fixes.length)}
+          {unreachableCount > 0 && <span className="chip bad">{messages.notReached(unreachableCount)}</span>}
+          <span className={blockers.length > 0 ? 'chip bad' : canContinue ? 'chip ok' : 'chip'}>
+            {messages.blockers(blockers.length)}
+          </span>
+          <span className={warnings.length > 0 ? 'chip warn' : 'chip'}>{messages.warnings(warnings.length)}</span>
+          {acceptedGroups.length > 0 && <span className="chip">{messages.acceptedCount(acceptedGroups.length)}</span>}
+          {unprobedCount > 0 && <span className="chip">{messages.unknown(unprobedCount)}</span>}
+          {findings.length + autoFixes.length > 0 && (
+            <Button
+              className="end"
+              size="xs"
+              variant={primaryAction === 'fix' ? 'filled' : 'default'}
+              onClick={() => setFixing(true)}
+            >
+              {checksLabels.fix(fixes.length)}
             </Button>
           )}
         </div>
       )}
       <ProblemList problems={surveyProblems} />
-      <Unreached problems={failed} again={survey} looking={surveying} />
-      {spec !== undefined && known === 0 && failed.length === 0 && (
-        <Blank title={surveying ? words.checking : words.notYet} lead={words.notYetLead} />
+      <Unreached problems={hostProblems} again={survey} looking={surveying} />
+      {spec !== undefined && checkedCount === 0 && hostProblems.length === 0 && (
+        <Blank title={surveying ? messages.checking : messages.notYet} lead={messages.notYetLead} />
       )}
-      {spec !== undefined && known > 0 && findings.length === 0 && failed.length === 0 && unknown.length === 0 && (
-        <div className={xray === 'not-tried' ? 'banner' : 'banner ok'} role="status">
-          <strong>{xray === 'not-tried' ? words.cleanSoFar : words.clean}</strong>
-        </div>
-      )}
+      {spec !== undefined &&
+        checkedCount > 0 &&
+        findings.length === 0 &&
+        hostProblems.length === 0 &&
+        uncheckedHosts.length === 0 && (
+          <div className={connectivity === 'not-tried' ? 'banner' : 'banner ok'} role="status">
+            <strong>{connectivity === 'not-tried' ? messages.cleanSoFar : messages.clean}</strong>
+          </div>
+        )}
       <FindingGroups
         groups={groupFindings(findings, grouping, accepted, spec?.nodes.map(({ name }) => name) ?? [])}
         grouping={grouping}
@@ -156,20 +173,20 @@ export function Checks() {
         accept={setAccepting}
       />
       <CleanReturned problems={findings.map(({ problem }) => problem)} />
-      {xray && <ConnectionMatrix xray={xray} trying={surveying} tryNow={() => survey()} />}
-      {spec !== undefined && known > 0 && unknown.length === 0 && (
+      {connectivity && <ConnectionMatrix xray={connectivity} trying={surveying} tryNow={() => survey()} />}
+      {spec !== undefined && checkedCount > 0 && uncheckedHosts.length === 0 && (
         <Checked
           findings={findings}
           accepted={accepted}
           hosts={spec.nodes.map(({ name }) => name)}
           byHost={grouping === 'host'}
-          without={unmade}
+          without={skippedChecks}
         />
       )}
-      {fixing && <FixDialog fixes={fixes} byItself={byItself} findings={findings} close={() => setFixing(false)} />}
+      {fixing && <FixDialog fixes={fixes} byItself={autoFixes} findings={findings} close={() => setFixing(false)} />}
       {accepting !== undefined && <AcceptDialog alike={accepting} close={() => setAccepting(undefined)} />}
     </Screen>
   );
 }
 
-const nothingFound: Findings = { findings: [], unknown: [], lacking: [], details: () => ({ unmade: [], byItself: [] }) };
+const noFindings: Findings = { findings: [], unknown: [], lacking: [], details: () => ({ unmade: [], byItself: [] }) };

@@ -11,30 +11,33 @@ import './connection-matrix.css';
 
 const tones = { passed: '', failed: 'chip bad', untried: 'chip warn', none: 'quiet' } satisfies Record<PairResult, string>;
 
-/** Every node to every node, and below it what failed or was not tried. */
+/** The node-to-node connectivity matrix, followed by the connections that failed or were not tested. */
 export function ConnectionMatrix({
-  xray,
-  trying,
-  tryNow,
+  xray: connectivity,
+  trying: isTesting,
+  tryNow: onTest,
 }: {
   readonly xray: ConnectivityCheck | 'not-tried';
   readonly trying: boolean;
   readonly tryNow: () => void;
 }) {
   const language = useLanguage();
-  const words = connectivityWords[language];
+  const messages = connectivityWords[language];
   const { notTriedYet, tryConnections } = useWords(checksWords);
-  const matrix = useMemo(() => (xray === 'not-tried' ? undefined : matrixOf(xray, language)), [xray, language]);
+  const matrix = useMemo(
+    () => (connectivity === 'not-tried' ? undefined : matrixOf(connectivity, language)),
+    [connectivity, language],
+  );
   const button = (
-    <Button size="xs" variant="default" loading={trying} onClick={tryNow}>
+    <Button size="xs" variant="default" loading={isTesting} onClick={onTest}>
       {tryConnections}
     </Button>
   );
   if (matrix === undefined)
     return (
-      <Panel title={words.title} aside={button}>
+      <Panel title={messages.title} aside={button}>
         <p>
-          <span className="chip">{notTriedYet}</span> {words.lead}
+          <span className="chip">{notTriedYet}</span> {messages.lead}
         </p>
       </Panel>
     );
@@ -42,19 +45,19 @@ export function ConnectionMatrix({
     <>
       <div className="connection-matrix">
         <TablePanel
-          title={words.title}
+          title={messages.title}
           aside={button}
           before={<p className="quiet">{matrix.legend}</p>}
-          heads={[words.corner, ...matrix.columns, { right: words.clock }]}
+          heads={[messages.corner, ...matrix.columns, { right: messages.clock }]}
           rows={matrix.rows}
           textOf={({ from }) => from}
         >
           {({ from, cells, clock }) => (
             <tr key={from}>
               <td className="mono">{from}</td>
-              {cells.map((result, at) => (
-                <td key={matrix.columns[at]}>
-                  <span className={tones[result]} role="img" aria-label={words.results[result]}>
+              {cells.map((result, index) => (
+                <td key={matrix.columns[index]}>
+                  <span className={tones[result]} role="img" aria-label={messages.results[result]}>
                     {signs[result]}
                   </span>
                 </td>
@@ -65,9 +68,9 @@ export function ConnectionMatrix({
         </TablePanel>
       </div>
       {matrix.details.length > 0 && (
-        <TablePanel title={words.details} heads={words.heads} rows={matrix.details}>
-          {([from, to, what, result], at) => (
-            <tr key={at}>
+        <TablePanel title={messages.details} heads={messages.heads} rows={matrix.details}>
+          {([from, to, what, result], index) => (
+            <tr key={index}>
               <td className="mono whole">{from}</td>
               <td className="mono">{to}</td>
               <td className="whole">{what}</td>

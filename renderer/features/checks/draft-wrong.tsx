@@ -13,57 +13,57 @@ import { useDraft } from '../../store/use-cluster.tsx';
 import { byCause } from './by-cause.ts';
 
 /** Missing and invalid settings, with links to the fields; one line for the same fault in several fields. */
-export function DraftWrong({ problems: all }: { readonly problems: readonly FieldProblem[] }) {
-  const problems = byCause(all);
-  const words = useWords(steps);
+export function DraftWrong({ problems: allProblems }: { readonly problems: readonly FieldProblem[] }) {
+  const problems = byCause(allProblems);
+  const messages = useWords(steps);
   const language = useLanguage();
   const nodes = useDraft((draft) => draft.nodes);
-  const nameOf = (key: string) => {
+  const nodeLabel = (key: string) => {
     const { name = '', address = '' } = nodes.find((node) => node.key === key) ?? {};
     return name === '' ? address : name;
   };
-  const textOf = (problem: Problem) => (isMissing(problem) ? words.missing : saidOf(problem, language));
-  const lines = same(problems, ({ problem, places }) => [textOf(problem), places.map(({ field }) => field)]);
-  const { shown, filter, more } = useLongList(lines);
+  const messageFor = (problem: Problem) => (isMissing(problem) ? messages.missing : describeProblem(problem, language));
+  const lines = same(problems, ({ problem, places }) => [messageFor(problem), places.map(({ field }) => field)]);
+  const { shown: visibleRows, filter, more: showMore } = useLongList(lines);
   return (
-    <Panel title={words.draftWrong(problems.length)} aside={filter} flush>
+    <Panel title={messages.draftErrors(problems.length)} aside={filter} flush>
       <table className="plain">
         <tbody>
-          {shown.map((line, index) => (
+          {visibleRows.map((line, index) => (
             <tr key={index}>
               <td className="whole">
-                {placesOf(line).map((place) => (
+                {distinctPlaces(line).map((place) => (
                   <div key={`${place.field} ${place.node ?? ''}`}>
                     <FieldLink place={place} />
-                    {place.node !== undefined && <span className="mono"> {nameOf(place.node)}</span>}
+                    {place.node !== undefined && <span className="mono"> {nodeLabel(place.node)}</span>}
                   </div>
                 ))}
               </td>
               <td className="rest">
-                <Prose text={textOf(line[0].problem)} />
+                <Prose text={messageFor(line[0].problem)} />
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {more}
+      {showMore}
     </Panel>
   );
 }
 
-/** The fields of a line, each once. */
-const placesOf = (line: readonly FieldProblem[]): readonly Place[] =>
+/** The distinct fields of a table row. */
+const distinctPlaces = (line: readonly FieldProblem[]): readonly Place[] =>
   same(
     line.flatMap(({ places }) => places),
     ({ field, node }) => [field, node],
   ).map(([place]) => place);
 
-/** For a list that must not be empty, the text for a field is used. */
+/** An empty node list is reported like a missing field. */
 const isMissing = ({ code, params }: Problem): boolean =>
   code === 'spec.missing' || (code === 'spec.value' && params['path'] === 'nodes');
 
-/** The expected format, or else what is wrong with the field. */
-function saidOf(problem: Problem, language: Language): string {
+/** Returns the expected format of an invalid value, or else the problem's title. */
+function describeProblem(problem: Problem, language: Language): string {
   const { what, expected } = explainInWindow(problem, language);
   return problem.code === 'spec.value' ? expected : what;
 }

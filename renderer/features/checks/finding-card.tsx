@@ -11,7 +11,7 @@ import { type Alike, saidOf, weightOf } from './group-findings.ts';
 
 /** A finding on one or several hosts, with its actions: copy commands, check again, or accept it. */
 export function FindingCard({
-  alike,
+  alike: group,
   surveying,
   survey,
   accept,
@@ -19,38 +19,38 @@ export function FindingCard({
   readonly alike: Alike;
   readonly surveying: boolean;
   readonly survey: (only: readonly string[]) => void;
-  readonly accept?: (alike: Alike) => void;
+  readonly accept?: (group: Alike) => void;
 }) {
-  const words = useWords(steps);
+  const messages = useWords(steps);
   const edit = useEdit();
   const accepted = useAccepted();
-  const [finding] = alike;
-  const taken = new Set(alike.map((one) => acceptanceOf(one, accepted)));
-  const [acceptance] = taken;
-  const hosts = alike.flatMap(({ problem: { host } }) => host ?? []);
+  const [finding] = group;
+  const acceptances = new Set(group.map((one) => acceptanceOf(one, accepted)));
+  const [acceptance] = acceptances;
+  const hosts = group.flatMap(({ problem: { host } }) => host ?? []);
   const commands = commandsFor(finding);
-  const takeBack = () => edit((draft) => ({ ...draft, accepted: draft.accepted.filter((one) => !taken.has(one)) }));
+  const revoke = () => edit((draft) => ({ ...draft, accepted: draft.accepted.filter((one) => !acceptances.has(one)) }));
   return (
-    <ProblemCard problem={saidOf(alike)} hosts={hosts} severity={weightOf(finding, accepted)}>
+    <ProblemCard problem={saidOf(group)} hosts={hosts} severity={weightOf(finding, accepted)}>
       {commands.length > 0 && <Commands lines={commands} />}
       {hosts.length > 0 && (
         <Button size="xs" variant="default" loading={surveying} onClick={() => survey(hosts)}>
-          {words.checkHost}
+          {messages.checkHost}
         </Button>
       )}
       {acceptance !== undefined ? (
         <>
-          <span className="quiet">{words.acceptedBy(acceptance.by, acceptance.reason)}</span>
-          <Button size="xs" variant="subtle" onClick={takeBack}>
-            {words.takeBack}
+          <span className="quiet">{messages.acceptedBy(acceptance.by, acceptance.reason)}</span>
+          <Button size="xs" variant="subtle" onClick={revoke}>
+            {messages.revoke}
           </Button>
         </>
       ) : finding.severity !== 'blocker' || accept === undefined ? null : finding.acceptable ? (
-        <Button size="xs" variant="subtle" onClick={() => accept(alike)}>
-          {words.acceptIt}
+        <Button size="xs" variant="subtle" onClick={() => accept(group)}>
+          {messages.acceptIt}
         </Button>
       ) : (
-        <span className="quiet">{words.notAcceptable}</span>
+        <span className="quiet">{messages.notAcceptable}</span>
       )}
     </ProblemCard>
   );

@@ -9,35 +9,38 @@ import { steps } from '../../locales/steps.ts';
 import { useAccepted } from '../../store/accepted.ts';
 import { FindingCard } from './finding-card.tsx';
 import { type Group, type Grouping, weightOf } from './group-findings.ts';
-import { nameOfCheck } from './named-checks.ts';
-import { urgencyOf } from './results.ts';
+import { nameOfCheck, urgencyOf } from './results.ts';
 
-/** The cards of findings below the names of their groups. Of many, the blockers come first, and a filter finds hosts and words. */
+/** Finding cards under their group headings. A long list shows blockers first, and can be filtered by host or text. */
 export function FindingGroups({
   groups,
   grouping,
   ...actions
 }: { readonly groups: readonly Group[]; readonly grouping: Grouping } & Omit<ComponentProps<typeof FindingCard>, 'alike'>) {
-  const words = useWords(steps);
-  const named = useWords(checksWords);
+  const messages = useWords(steps);
+  const checksLabels = useWords(checksWords);
   const language = useLanguage();
   const accepted = useAccepted();
-  const nameOf = (group: string) =>
+  const groupLabel = (group: string) =>
     grouping === 'check'
       ? nameOfCheck(group, language)
       : grouping === 'host'
         ? group === ''
-          ? words.everywhere
+          ? messages.everywhere
           : group
         : group === 'blocker' || group === 'warning' || group === 'accepted'
-          ? named.groups[group]
+          ? checksLabels.groups[group]
           : group;
-  const { shown, filter, more } = useLongList(
+  const {
+    shown: visibleRows,
+    filter,
+    more: showMore,
+  } = useLongList(
     groups.flatMap((group) => group.cards.map((card) => ({ group, card }))),
     {
       textOf: ({ group, card }) =>
         textIn([
-          nameOf(group.name),
+          groupLabel(group.name),
           explainInWindow(card[0].problem, language),
           card.map(({ problem }) => [problem.code, problem.host]),
         ]),
@@ -47,22 +50,22 @@ export function FindingGroups({
   return (
     <>
       {filter}
-      {same(shown, ({ group }) => [group.name]).map((rows) => {
+      {same(visibleRows, ({ group }) => [group.name]).map((rows) => {
         const { name, cards } = rows[0].group;
         return (
-          <section key={name} className="problems" aria-label={nameOf(name)}>
+          <section key={name} className="problems" aria-label={groupLabel(name)}>
             <h2>
-              {nameOf(name)} <span className="chip number">{cards.length}</span>
+              {groupLabel(name)} <span className="chip number">{cards.length}</span>
             </h2>
             {rows.map(({ card }) => (
-              <FindingCard key={`${card[0].check} ${keyOf(card[0].problem)}`} alike={card} {...actions} />
+              <FindingCard key={`${card[0].check} ${problemKey(card[0].problem)}`} alike={card} {...actions} />
             ))}
           </section>
         );
       })}
-      {more}
+      {showMore}
     </>
   );
 }
 
-const keyOf = (problem: Problem): string => JSON.stringify([problem.code, problem.host, problem.params]);
+const problemKey = (problem: Problem): string => JSON.stringify([problem.code, problem.host, problem.params]);

@@ -10,12 +10,12 @@ import { useEdit } from '../../store/use-cluster.tsx';
 import { same } from '../../components/same.ts';
 
 /**
- * Shows, before findings are resolved, which settings will change, what the deployment does by itself, and what remains to be
- * done on the hosts.
+ * Previews how findings will be resolved: the settings that will change, what the deployment fixes automatically, and the
+ * commands to run on the hosts.
  */
 export function FixDialog({
   fixes,
-  byItself,
+  byItself: autoFixes,
   findings,
   close,
 }: {
@@ -24,39 +24,39 @@ export function FixDialog({
   readonly findings: readonly Finding[];
   readonly close: () => void;
 }) {
-  const words = useWords(checksWords);
+  const messages = useWords(checksWords);
   const common = useWords(shared);
   const edit = useEdit();
-  const byHand = [...new Set(findings.flatMap(({ problem }) => problem.host ?? []))].flatMap((host) => {
+  const manualCommands = [...new Set(findings.flatMap(({ problem }) => problem.host ?? []))].flatMap((host) => {
     const lines = findings.filter(({ problem }) => problem.host === host).flatMap(commandsFor);
     return lines.length === 0 ? [] : [{ host, lines: [...new Set(lines)] }];
   });
-  const put = () => {
+  const handleApply = () => {
     edit((draft) => applyFixes(draft, fixes));
     close();
   };
   return (
-    <Modal opened onClose={close} title={words.fixTitle} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={messages.fixTitle} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
         {fixes.length > 0 && (
           <section className="stack">
-            <h3>{words.fixDraft}</h3>
-            <InDraft all={fixes} />
-            <p className="quiet">{words.fixDraftLead}</p>
+            <h3>{messages.fixDraft}</h3>
+            <DraftFixTable all={fixes} />
+            <p className="quiet">{messages.fixDraftLead}</p>
           </section>
         )}
-        {byItself.length > 0 && (
+        {autoFixes.length > 0 && (
           <section className="stack">
-            <h3>{words.byItself}</h3>
-            <ByItself all={byItself} />
-            <p className="quiet">{words.byItselfLead}</p>
+            <h3>{messages.autoFixTitle}</h3>
+            <AutoFixTable all={autoFixes} />
+            <p className="quiet">{messages.autoFixLead}</p>
           </section>
         )}
-        {byHand.length > 0 && (
+        {manualCommands.length > 0 && (
           <section className="stack">
-            <h3>{words.byHand}</h3>
-            <p className="quiet">{words.byHandLead}</p>
-            {byHand.map(({ host, lines }) => (
+            <h3>{messages.manualTitle}</h3>
+            <p className="quiet">{messages.manualLead}</p>
+            {manualCommands.map(({ host, lines }) => (
               <div key={host}>
                 <span className="mono">{host}</span>
                 <Commands lines={lines} />
@@ -69,8 +69,8 @@ export function FixDialog({
             {fixes.length === 0 ? common.close : common.cancel}
           </Button>
           {fixes.length > 0 && (
-            <Button data-autofocus onClick={put}>
-              {words.fixDo(fixes.length)}
+            <Button data-autofocus onClick={handleApply}>
+              {messages.applyFixes(fixes.length)}
             </Button>
           )}
         </div>
@@ -79,62 +79,62 @@ export function FixDialog({
   );
 }
 
-type Words = typeof checksWords.en;
+type Messages = typeof checksWords.en;
 
-/** The settings that will change, all of them: they are agreed to together. */
-function InDraft({ all }: { readonly all: readonly DraftFix[] }) {
-  const words = useWords(checksWords);
-  const { shown, filter, more } = useLongList(all, { first: all.length });
-  const saidOf = ({ what }: DraftFix, value: string) => (value === '' ? words.none : valueOf(words, what, value));
+/** The settings that will change. The list is never truncated, because they are confirmed together. */
+function DraftFixTable({ all: fixes }: { readonly all: readonly DraftFix[] }) {
+  const messages = useWords(checksWords);
+  const { shown: visibleRows, filter, more: showMore } = useLongList(fixes, { first: fixes.length });
+  const formatValue = ({ what }: DraftFix, value: string) => (value === '' ? messages.none : valueLabel(messages, what, value));
   return (
     <>
       {filter}
       <table className="plain">
         <tbody>
-          {shown.map((fix) => (
+          {visibleRows.map((fix) => (
             <tr key={`${fix.what} ${fix.host ?? ''}`}>
-              <td>{words.fixes[fix.what]}</td>
+              <td>{messages.fixes[fix.what]}</td>
               <td className="mono">{fix.host ?? ''}</td>
               <td className="mono">
-                <del>{saidOf(fix, fix.from)}</del> → <ins>{saidOf(fix, fix.to)}</ins>
+                <del>{formatValue(fix, fix.from)}</del> → <ins>{formatValue(fix, fix.to)}</ins>
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {more}
+      {showMore}
     </>
   );
 }
 
-/** What the deployment corrects by itself, once for all hosts with the same correction. */
-function ByItself({ all }: { readonly all: readonly AutoFix[] }) {
-  const words = useWords(checksWords);
-  const { shown, filter, more } = useLongList(same(all, ({ what, found, to }) => [what, found, to]));
+/** The automatic fixes, with one row for all hosts that get the same fix. */
+function AutoFixTable({ all: fixes }: { readonly all: readonly AutoFix[] }) {
+  const messages = useWords(checksWords);
+  const { shown: visibleRows, filter, more: showMore } = useLongList(same(fixes, ({ what, found, to }) => [what, found, to]));
   return (
     <>
       {filter}
       <table className="plain">
         <tbody>
-          {shown.map(([one, ...others]) => (
-            <tr key={`${one.what} ${one.host}`}>
-              <td className="whole">{words.rights[one.what]}</td>
-              <td className="mono">{[one, ...others].map(({ host }) => host).join(' ')}</td>
+          {visibleRows.map(([fix, ...others]) => (
+            <tr key={`${fix.what} ${fix.host}`}>
+              <td className="whole">{messages.autoFixes[fix.what]}</td>
+              <td className="mono">{[fix, ...others].map(({ host }) => host).join(' ')}</td>
               <td className="mono whole">
-                {one.found} → {valueOf(words, one.what, one.to)}
+                {fix.found} → {valueLabel(messages, fix.what, fix.to)}
               </td>
             </tr>
           ))}
         </tbody>
       </table>
-      {more}
+      {showMore}
     </>
   );
 }
 
-/** A value of a setting that has a few, in words. */
-function valueOf(words: Words, what: DraftFix['what'] | AutoFix['what'], value: string): string {
-  const named: Readonly<Record<string, string>> =
-    what === 'time' || what === 'firewall' || what === 'cgroupV1' ? words[what] : {};
-  return named[value] ?? value;
+/** Returns the label of an enum setting's value, or else the value itself. */
+function valueLabel(messages: Messages, what: DraftFix['what'] | AutoFix['what'], value: string): string {
+  const labels: Readonly<Record<string, string>> =
+    what === 'time' || what === 'firewall' || what === 'cgroupV1' ? messages[what] : {};
+  return labels[value] ?? value;
 }

@@ -7,7 +7,7 @@ import { same, type Some } from '../../components/same.ts';
 export type Grouping = 'severity' | 'host' | 'check';
 export type Weight = 'blocker' | 'warning' | 'accepted';
 
-/** The present severity of a finding. */
+/** Returns a finding's severity, or `accepted` if it has been accepted. */
 export const weightOf = (finding: Finding, accepted: readonly Acceptance[]): Weight =>
   acceptanceOf(finding, accepted) === undefined ? finding.severity : 'accepted';
 
@@ -18,17 +18,26 @@ export type Alike = Some<Finding>;
 export const alike = (findings: readonly Finding[], accepted: readonly Acceptance[]): Alike[] =>
   same(findings, (finding) => {
     const { check, severity, acceptable, problem } = finding;
-    const taken = acceptanceOf(finding, accepted);
-    return [check, severity, acceptable, problem.code, problem.params, problem.host === undefined, taken?.by, taken?.reason];
+    const acceptance = acceptanceOf(finding, accepted);
+    return [
+      check,
+      severity,
+      acceptable,
+      problem.code,
+      problem.params,
+      problem.host === undefined,
+      acceptance?.by,
+      acceptance?.reason,
+    ];
   });
 
-/** The combined problem; different output of hosts is shown separately. */
+/** Merges a group into one problem. Output that differs between hosts is prefixed with the host's name. */
 export function saidOf([first, ...others]: Alike): Problem {
   const { evidence = [] } = first.problem;
-  const agree = others.every(({ problem }) => (problem.evidence ?? []).join('\n') === evidence.join('\n'));
-  if (agree) return first.problem;
-  const lines = [first, ...others].flatMap(({ problem: { host = '', evidence: said = [] } }) =>
-    said.map((line) => `${host}: ${line}`),
+  const isSameOutput = others.every(({ problem }) => (problem.evidence ?? []).join('\n') === evidence.join('\n'));
+  if (isSameOutput) return first.problem;
+  const lines = [first, ...others].flatMap(({ problem: { host = '', evidence: output = [] } }) =>
+    output.map((line) => `${host}: ${line}`),
   );
   return { ...first.problem, evidence: lines };
 }
@@ -39,7 +48,7 @@ export interface Group {
   readonly cards: readonly Alike[];
 }
 
-const weights: readonly Weight[] = ['blocker', 'warning', 'accepted'];
+const severities: readonly Weight[] = ['blocker', 'warning', 'accepted'];
 
 /**
  * Groups findings by severity, by host in the order of the nodes, or by check. Within each group the most severe come first, and
@@ -51,16 +60,16 @@ export function groupFindings(
   accepted: readonly Acceptance[],
   hosts: readonly string[],
 ): Group[] {
-  const weight = (finding: Finding) => weights.indexOf(weightOf(finding, accepted));
-  const nameOf = (finding: Finding): string =>
+  const rank = (finding: Finding) => severities.indexOf(weightOf(finding, accepted));
+  const groupName = (finding: Finding): string =>
     by === 'severity' ? weightOf(finding, accepted) : by === 'host' ? (finding.problem.host ?? '') : finding.check;
-  const seen = [...new Set(findings.map(nameOf))];
-  const known = by === 'severity' ? weights : by === 'host' ? ['', ...hosts] : [];
-  return [...new Set([...known, ...seen])]
+  const foundNames = [...new Set(findings.map(groupName))];
+  const orderedNames = by === 'severity' ? severities : by === 'host' ? ['', ...hosts] : [];
+  return [...new Set([...orderedNames, ...foundNames])]
     .map((name) => ({
       name,
       cards: alike(
-        findings.filter((finding) => nameOf(finding) === name).sort((a, b) => weight(a) - weight(b)),
+        findings.filter((finding) => groupName(finding) === name).sort((a, b) => rank(a) - rank(b)),
         accepted,
       ),
     }))

@@ -4,13 +4,13 @@ import { problem } from '../../../shared/problems/problem.ts';
 import { resultsOf } from './results.ts';
 
 const swap = (host: string) => ({ ...problem('ssh.agent-unusable', { fault: 'unset' }), host });
-const found = [
+const findings = [
   { check: 'time', ...warning(swap('w1')) },
   { check: 'time', ...blocker(swap('w2')) },
 ];
 
-test('a check has its gravest result and the hosts that it is about; all others passed', () => {
-  const { checks, hosts } = resultsOf(found, [], { checks: ['bundle', 'time'], hosts: ['m1', 'w1', 'w2'] });
+test('a check reports its most severe result and the affected hosts; other checks and hosts pass', () => {
+  const { checks, hosts } = resultsOf(findings, [], { checks: ['bundle', 'time'], hosts: ['m1', 'w1', 'w2'] });
   expect(checks).toEqual([
     { name: 'bundle', result: 'passed', about: [] },
     { name: 'time', result: 'blocker', about: ['w1', 'w2'] },

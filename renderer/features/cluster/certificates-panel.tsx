@@ -15,85 +15,86 @@ import { day, daysUntil, moment } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 
-type Looked = Extract<Output<'certificates.list'>, { type: 'certificates' }>;
+type CertificateListing = Extract<Output<'certificates.list'>, { type: 'certificates' }>;
 
-/** As `barque certs list` without `--within`. */
+/** The default of `barque certs list --within`. */
 const warningDays = 30;
 
 /** The certificates on the nodes, which are read on request, and the button to renew them. */
 export function CertificatesPanel({
   dir,
-  looked,
+  looked: onLoaded,
   renew,
 }: {
   readonly dir: string;
   /** Called with whether there is an unfinished renewal. */
   readonly looked: (unfinished: boolean) => void;
-  /** Undefined where the keys that sign are gone. */
+  /** Undefined if the CA keys were erased. */
   readonly renew: (() => void) | undefined;
 }) {
-  const words = useWords(clusterWords);
+  const messages = useWords(clusterWords);
   const language = useLanguage();
   const store = useClusterStore();
-  const [found, setFound] = useState<Looked | undefined>(undefined);
-  const look = useAction(async (engine, signal) => {
+  const [listing, setListing] = useState<CertificateListing | undefined>(undefined);
+  const load = useAction(async (engine, signal) => {
     for await (const item of engine['certificates.list']({ dir }, signal)) {
       if (item.type === 'question') store.getState().ask(item.question);
       else {
-        setFound(item);
-        looked(item.unfinished !== undefined);
+        setListing(item);
+        onLoaded(item.unfinished !== undefined);
       }
     }
   });
   return (
     <Panel
-      title={words.onNodes}
+      title={messages.onNodes}
       aside={
         <span className="buttons">
-          <Button size="xs" variant="default" loading={look.busy} onClick={() => look.run()}>
-            {found === undefined ? words.look : words.lookAgain}
+          <Button size="xs" variant="default" loading={load.busy} onClick={() => load.run()}>
+            {listing === undefined ? messages.check : messages.checkAgain}
           </Button>
-          {found?.unfinished === undefined && renew !== undefined && (
+          {listing?.unfinished === undefined && renew !== undefined && (
             <Button size="xs" variant="default" onClick={renew}>
-              {words.renew}
+              {messages.renew}
             </Button>
           )}
         </span>
       }
-      flush={found !== undefined}
+      flush={listing !== undefined}
     >
-      {found === undefined && (look.busy ? <Loading what={words.looking} /> : <p className="quiet">{words.onNodesLead}</p>)}
-      <ProblemList problems={[...look.problems, ...(found?.unreachable ?? [])]} />
-      {found?.unfinished !== undefined && (
+      {listing === undefined &&
+        (load.busy ? <Loading what={messages.checking} /> : <p className="quiet">{messages.onNodesLead}</p>)}
+      <ProblemList problems={[...load.problems, ...(listing?.unreachable ?? [])]} />
+      {listing?.unfinished !== undefined && (
         <div className="banner warn" role="status">
-          {words.unfinished(moment(found.unfinished, language))}
+          {messages.unfinished(moment(listing.unfinished, language))}
         </div>
       )}
-      {found !== undefined && <Found certificates={found.certificates} />}
+      {listing !== undefined && <NodeCertificates certificates={listing.certificates} />}
     </Panel>
   );
 }
 
-function Found({ certificates }: Pick<Looked, 'certificates'>) {
-  const words = useWords(clusterWords);
-  const named = useWords(after);
+function NodeCertificates({ certificates }: Pick<CertificateListing, 'certificates'>) {
+  const messages = useWords(clusterWords);
+  const handoverLabels = useWords(after);
   const language = useLanguage();
   const [now] = useState(() => Date.now());
-  const [only, setOnly] = useState(false);
-  const flagged = certificates.filter((one) => needsAttention(one, now, warningDays));
-  const { shown, filter, more } = useLongList(only ? flagged : certificates);
+  const [onlyFlagged, setOnlyFlagged] = useState(false);
+  const flagged = certificates.filter((entry) => needsAttention(entry, now, warningDays));
+  const { shown: visibleRows, filter, more: showMore } = useLongList(onlyFlagged ? flagged : certificates);
   return (
     <>
       <div className="buttons note">
         <span className={`chip ${flagged.length > 0 ? 'warn' : 'ok'}`} role="status">
-          {flagged.length > 0 ? words.attention(flagged.length) : words.fine}
+          {flagged.length > 0 ? messages.attention(flagged.length) : messages.noProblems}
         </span>
         {flagged.length > 0 && (
           <Checkbox
             size="xs"
-            label={words.onlyAttention}
-            checked={only}
-            onChange={(event) => setOnly(event.currentTarget.checked)}
+            label={messages.onlyAttention}
+            checked={onlyFlagged}
+            onChange={(event) => setOnlyFlagged(event.currentTarget.checked)}
           />
         )}
         {filter}
@@ -101,18 +102,18 @@ function Found({ certificates }: Pick<Looked, 'certificates'>) {
       <table className="plain">
         <thead>
           <tr>
-            <th>{words.path}</th>
-            <th>{named.host}</th>
-            <th>{named.validUntil}</th>
-            <th aria-label={words.attention(flagged.length)} />
-            <th>{words.against}</th>
+            <th>{messages.path}</th>
+            <th>{handoverLabels.host}</th>
+            <th>{handoverLabels.validUntil}</th>
+            <th aria-label={messages.attention(flagged.length)} />
+            <th>{messages.comparison}</th>
           </tr>
         </thead>
         <tbody>
-          {shown.map((one) => {
-            const { host, path, name = path, match, certificate } = one;
+          {visibleRows.map((entry) => {
+            const { host, path, name = path, match, certificate } = entry;
             const days = certificate === undefined ? undefined : daysUntil(certificate.notAfter, now);
-            const bad = match === 'other' || match === 'missing' || match === 'unreadable';
+            const isMismatch = match === 'other' || match === 'missing' || match === 'unreadable';
             return (
               <tr key={`${host ?? ''} ${path}`}>
                 <td>
@@ -122,13 +123,15 @@ function Found({ certificates }: Pick<Looked, 'certificates'>) {
                 <td className="number">{certificate === undefined ? '–' : day(certificate.notAfter, language)}</td>
                 <td>
                   {days !== undefined && (
-                    <span className={`chip ${days < 0 ? 'bad' : days < soonDays ? 'warn' : ''}`}>{named.days(days)}</span>
+                    <span className={`chip ${days < 0 ? 'bad' : days < soonDays ? 'warn' : ''}`}>
+                      {handoverLabels.days(days)}
+                    </span>
                   )}
                 </td>
                 <td>
-                  {bad ? <span className="chip bad">{words.match[match]}</span> : words.match[match]}
+                  {isMismatch ? <span className="chip bad">{messages.match[match]}</span> : messages.match[match]}
                   {certificate !== undefined && certificate.length !== 'as-specified' && (
-                    <span className="chip warn">{words.length[certificate.length]}</span>
+                    <span className="chip warn">{messages.length[certificate.length]}</span>
                   )}
                 </td>
               </tr>
@@ -136,7 +139,7 @@ function Found({ certificates }: Pick<Looked, 'certificates'>) {
           })}
         </tbody>
       </table>
-      {more}
+      {showMore}
     </>
   );
 }

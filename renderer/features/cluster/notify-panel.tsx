@@ -8,17 +8,17 @@ import { clusterWords } from '../../locales/cluster.ts';
 import { useWords } from '../../locales/language.tsx';
 import { useKeptSecrets } from '../../store/use-kept-secrets.ts';
 
-/** The webhook that is told how runs of this cluster end. Its address is kept in the vault and never shown again. */
+/** Configures the webhook that is notified when a run ends. Its URL is stored in the vault and never shown again. */
 export function NotifyPanel({ dir }: { readonly dir: string }) {
-  const words = useWords(clusterWords);
-  const [kept, again] = useKeptSecrets();
-  const [typed, setTyped] = useState('');
-  const isSet = kept?.has(webhookSecret) === true;
+  const messages = useWords(clusterWords);
+  const [storedSecrets, refetch] = useKeptSecrets();
+  const [url, setUrl] = useState('');
+  const isSet = storedSecrets?.has(webhookSecret) === true;
   const save = useAction(async (engine, signal, value: string) => {
     await engine['secrets.set']({ dir, name: webhookSecret, value }, signal);
-    setTyped('');
+    setUrl('');
     setSent(false);
-    again();
+    refetch();
   });
   const [sent, setSent] = useState(false);
   const test = useAction(async (engine, signal) => {
@@ -26,39 +26,39 @@ export function NotifyPanel({ dir }: { readonly dir: string }) {
     await engine['notify.test']({ dir }, signal);
     setSent(true);
   });
-  const submit = (event: SubmitEvent) => {
+  const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
-    if (typed.trim() !== '') save.run(typed.trim());
+    if (url.trim() !== '') save.run(url.trim());
   };
   return (
-    <Panel title={words.notify}>
-      <form className="stack" onSubmit={submit}>
+    <Panel title={messages.notify}>
+      <form className="stack" onSubmit={handleSubmit}>
         <PasswordInput
-          label={words.webhook}
-          description={words.webhookLead}
-          placeholder={isSet ? words.webhookKept : 'https://'}
-          value={typed}
+          label={messages.webhook}
+          description={messages.webhookLead}
+          placeholder={isSet ? messages.webhookSaved : 'https://'}
+          value={url}
           autoComplete="off"
           spellCheck={false}
-          onChange={(event) => setTyped(event.currentTarget.value)}
+          onChange={(event) => setUrl(event.currentTarget.value)}
         />
         <div className="buttons">
-          <Button type="submit" size="xs" variant="default" loading={save.busy} disabled={typed.trim() === ''}>
-            {words.webhookSave}
+          <Button type="submit" size="xs" variant="default" loading={save.busy} disabled={url.trim() === ''}>
+            {messages.webhookSave}
           </Button>
           {isSet && (
             <>
               <Button size="xs" variant="default" loading={test.busy} onClick={() => test.run()}>
-                {words.webhookTest}
+                {messages.webhookTest}
               </Button>
               <Button size="xs" variant="subtle" disabled={save.busy} onClick={() => save.run('')}>
-                {words.webhookRemove}
+                {messages.webhookRemove}
               </Button>
             </>
           )}
           {sent && (
             <span className="chip ok" role="status">
-              {words.webhookSent}
+              {messages.webhookSent}
             </span>
           )}
         </div>

@@ -17,100 +17,118 @@ export interface VaultDialogProps {
 
 /** Encrypts a plain vault, or changes the passphrase of an encrypted one. */
 export function PassphraseDialog({ dir, status: { state }, close }: VaultDialogProps) {
-  const words = useWords(clusterWords);
-  const [present, setPresent] = useState('');
-  const [chosen, setChosen] = useState<string | undefined>(undefined);
-  const plain = state === 'plain';
+  const messages = useWords(clusterWords);
+  const [currentPassphrase, setCurrentPassphrase] = useState('');
+  const [newPassphrase, setNewPassphrase] = useState<string | undefined>(undefined);
+  const isUnencrypted = state === 'plain';
   const protect = useAction(async (engine, signal) => {
-    if (chosen === undefined) return;
-    await engine['vault.protect']({ dir, passphrase: chosen, ...(plain ? {} : { from: present }) }, signal);
+    if (newPassphrase === undefined) return;
+    await engine['vault.protect'](
+      { dir, passphrase: newPassphrase, ...(isUnencrypted ? {} : { from: currentPassphrase }) },
+      signal,
+    );
     close();
   });
-  const ready = chosen !== undefined && (plain || present !== '');
+  const ready = newPassphrase !== undefined && (isUnencrypted || currentPassphrase !== '');
   return (
     <FormDialog
-      title={plain ? words.protectTitle : words.changeTitle}
-      lead={words.protectLead}
+      title={isUnencrypted ? messages.protectTitle : messages.changeTitle}
+      lead={messages.protectLead}
       does={protect}
       ready={ready}
       close={close}
     >
-      {!plain && (
+      {!isUnencrypted && (
         <PasswordInput
-          label={words.present}
+          label={messages.currentPassphrase}
           required
           data-autofocus
           autoComplete="current-password"
-          value={present}
-          onChange={(event) => setPresent(event.currentTarget.value)}
+          value={currentPassphrase}
+          onChange={(event) => setCurrentPassphrase(event.currentTarget.value)}
         />
       )}
-      <NewPassphrase label={words.chosen} choose={setChosen} />
+      <NewPassphrase label={messages.newPassphrase} choose={setNewPassphrase} />
     </FormDialog>
   );
 }
 
-/** Makes a copy for somebody else, under their passphrase. */
+/** Copies the workspace for a new owner, encrypted with their passphrase. */
 export function HandOverDialog({ dir, close }: VaultDialogProps) {
-  const words = useWords(clusterWords);
-  const [to, setTo] = useState(`${dir}-copy`);
-  const [chosen, setChosen] = useState<string | undefined>(undefined);
+  const messages = useWords(clusterWords);
+  const [destination, setDestination] = useState(`${dir}-copy`);
+  const [newPassphrase, setNewPassphrase] = useState<string | undefined>(undefined);
   const [copied, setCopied] = useState<Output<'vault.handOver'> | undefined>(undefined);
   const copy = useAction(async (engine, signal) => {
-    if (chosen !== undefined) setCopied(await engine['vault.handOver']({ dir, to: to.trim(), passphrase: chosen }, signal));
+    if (newPassphrase !== undefined)
+      setCopied(await engine['vault.handOver']({ dir, to: destination.trim(), passphrase: newPassphrase }, signal));
   });
   if (copied !== undefined)
     return (
-      <Said title={words.handOverTitle} close={close}>
-        {words.copied(copied.secrets, copied.to)} {copied.leftOut.length > 0 && words.leftOut(copied.leftOut.join(', '))}
-      </Said>
+      <MessageDialog title={messages.handOverTitle} close={close}>
+        {messages.copied(copied.secrets, copied.to)} {copied.leftOut.length > 0 && messages.leftOut(copied.leftOut.join(', '))}
+      </MessageDialog>
     );
   return (
     <FormDialog
-      title={words.handOverTitle}
-      lead={words.handOverLead}
+      title={messages.handOverTitle}
+      lead={messages.handOverLead}
       does={copy}
-      ready={chosen !== undefined && to.trim() !== ''}
+      ready={newPassphrase !== undefined && destination.trim() !== ''}
       close={close}
     >
-      <TextInput label={words.to} required data-autofocus value={to} onChange={(event) => setTo(event.currentTarget.value)} />
-      <NewPassphrase label={words.theirs} choose={setChosen} />
+      <TextInput
+        label={messages.to}
+        required
+        data-autofocus
+        value={destination}
+        onChange={(event) => setDestination(event.currentTarget.value)}
+      />
+      <NewPassphrase label={messages.copyPassphrase} choose={setNewPassphrase} />
     </FormDialog>
   );
 }
 
 /** Permanently erases the keys on this machine, after the cluster's name was typed. */
 export function ForgetDialog({ dir, status: { handedOver }, close }: VaultDialogProps) {
-  const words = useWords(clusterWords);
+  const messages = useWords(clusterWords);
   const { name } = useCluster((state) => state.summary);
-  const [typed, setTyped] = useState('');
-  const forget = useAction(async (engine, signal) => {
-    await engine['vault.forget']({ dir, confirmed: typed.trim() }, signal);
+  const [confirmation, setConfirmation] = useState('');
+  const erase = useAction(async (engine, signal) => {
+    await engine['vault.forget']({ dir, confirmed: confirmation.trim() }, signal);
     close();
   });
   return (
     <FormDialog
-      title={words.forgetTitle}
-      lead={words.forgetLead}
-      does={forget}
-      word={words.doForget}
+      title={messages.forgetTitle}
+      lead={messages.forgetLead}
+      does={erase}
+      word={messages.doForget}
       dangerous
-      ready={typed.trim() === name}
+      ready={confirmation.trim() === name}
       close={close}
     >
-      {handedOver.length === 0 && <p className="banner warn">{words.forgetCopy}</p>}
+      {handedOver.length === 0 && <p className="banner warn">{messages.forgetCopy}</p>}
       <TextInput
-        label={words.typeName(name)}
+        label={messages.typeName(name)}
         required
         data-autofocus
-        value={typed}
-        onChange={(event) => setTyped(event.currentTarget.value)}
+        value={confirmation}
+        onChange={(event) => setConfirmation(event.currentTarget.value)}
       />
     </FormDialog>
   );
 }
 
-function Said({ title, close, children }: { readonly title: string; readonly close: () => void; readonly children: ReactNode }) {
+function MessageDialog({
+  title,
+  close,
+  children,
+}: {
+  readonly title: string;
+  readonly close: () => void;
+  readonly children: ReactNode;
+}) {
   const common = useWords(shared);
   return (
     <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>

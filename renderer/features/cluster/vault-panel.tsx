@@ -23,87 +23,89 @@ const dialogs: Readonly<Record<Dialog, (props: VaultDialogProps) => ReactNode>> 
   forget: ForgetDialog,
 };
 
-/** The state of the cluster's vault, the records about its keys, and the actions for it. */
+/** The state of the cluster's vault, the history of its keys, and its actions. */
 export function VaultPanel({
   dir,
   status,
-  again,
+  again: refetch,
 }: {
   readonly dir: string;
   readonly status: Asked<Status>;
   readonly again: () => void;
 }) {
-  const words = useWords(clusterWords);
+  const messages = useWords(clusterWords);
   return (
-    <Panel title={words.vault}>
-      <Answer of={status} again={again}>
-        {(answer) => <Vault dir={dir} status={answer} again={again} />}
+    <Panel title={messages.vault}>
+      <Answer of={status} again={refetch}>
+        {(answer) => <Vault dir={dir} status={answer} again={refetch} />}
       </Answer>
     </Panel>
   );
 }
 
-function Vault({ dir, status, again }: { readonly dir: string; readonly status: Status; readonly again: () => void }) {
-  const words = useWords(clusterWords);
+function Vault({ dir, status, again: refetch }: { readonly dir: string; readonly status: Status; readonly again: () => void }) {
+  const messages = useWords(clusterWords);
   const language = useLanguage();
-  const [dialog, open] = useState<Dialog | undefined>(undefined);
+  const [dialog, setDialog] = useState<Dialog | undefined>(undefined);
   const { state, secrets, protectors, handedOver, erased } = status;
   const lock = useAction(async (engine, signal) => {
     await engine['vault.lock']({ dir }, signal);
-    again();
+    refetch();
   });
-  const isEmptied = erased !== undefined && secrets === 0;
+  const isErased = erased !== undefined && secrets === 0;
   const Dialog = dialog === undefined ? undefined : dialogs[dialog];
   const close = () => {
-    open(undefined);
-    again();
+    setDialog(undefined);
+    refetch();
   };
   return (
     <div className="stack">
-      {isEmptied ? (
+      {isErased ? (
         <p>
-          <span className="chip">{words.noKeys}</span>
+          <span className="chip">{messages.noKeys}</span>
         </p>
       ) : (
         <p>
-          <span className={`chip ${state === 'plain' ? 'warn' : 'ok'}`}>{words.vaultStates[state]}</span>
-          {secrets !== undefined && <span className="quiet"> {words.secrets(secrets)}</span>}
-          {protectors.length > 0 && <span className="quiet"> · {words.protectors(protectors.map(words.system).join(', '))}</span>}
+          <span className={`chip ${state === 'plain' ? 'warn' : 'ok'}`}>{messages.vaultStates[state]}</span>
+          {secrets !== undefined && <span className="quiet"> {messages.secrets(secrets)}</span>}
+          {protectors.length > 0 && (
+            <span className="quiet"> · {messages.protectors(protectors.map(messages.system).join(', '))}</span>
+          )}
         </p>
       )}
       {(handedOver.length > 0 || erased !== undefined) && (
         <ul className="quiet">
           {handedOver.map(({ at, by, to }) => (
-            <li key={`${at} ${to}`}>{words.handedOver(moment(at, language), by, to)}</li>
+            <li key={`${at} ${to}`}>{messages.handedOver(moment(at, language), by, to)}</li>
           ))}
-          {erased !== undefined && <li>{words.erased(moment(erased.at, language), erased.by, erased.secrets)}</li>}
+          {erased !== undefined && <li>{messages.erased(moment(erased.at, language), erased.by, erased.secrets)}</li>}
         </ul>
       )}
       <ProblemList problems={lock.problems} />
-      {!isEmptied && (
+      {!isErased && (
         <div className="buttons">
           {state !== 'locked' && (
-            <Button size="xs" variant="default" onClick={() => open('passphrase')}>
-              {state === 'plain' ? words.protect : words.change}
+            <Button size="xs" variant="default" onClick={() => setDialog('passphrase')}>
+              {state === 'plain' ? messages.protect : messages.change}
             </Button>
           )}
           {state === 'unlocked' && (
             <Button size="xs" variant="default" loading={lock.busy} onClick={() => lock.run()}>
-              {words.lock}
+              {messages.lock}
             </Button>
           )}
           {state === 'locked' ? (
-            <Button size="xs" onClick={() => open('unlock')}>
-              {words.unlock}
+            <Button size="xs" onClick={() => setDialog('unlock')}>
+              {messages.unlock}
             </Button>
           ) : (
-            <Button size="xs" variant="default" onClick={() => open('hand-over')}>
-              {words.handOver}
+            <Button size="xs" variant="default" onClick={() => setDialog('hand-over')}>
+              {messages.handOver}
             </Button>
           )}
-          <VaultSystem dir={dir} status={status} changed={again} />
-          <Button size="xs" variant="subtle" color="red" onClick={() => open('forget')}>
-            {words.forget}
+          <VaultSystem dir={dir} status={status} changed={refetch} />
+          <Button size="xs" variant="subtle" color="red" onClick={() => setDialog('forget')}>
+            {messages.forget}
           </Button>
         </div>
       )}

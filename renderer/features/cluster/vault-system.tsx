@@ -12,26 +12,26 @@ interface VaultSystemProps {
 }
 
 /** Lets the operating system's keyring unlock an encrypted vault in addition to its passphrase, and revokes that. */
-export function VaultSystem({ dir, status: { state, system, protectors }, changed }: VaultSystemProps) {
-  const words = useWords(clusterWords);
+export function VaultSystem({ dir, status: { state, system, protectors }, changed: onChanged }: VaultSystemProps) {
+  const messages = useWords(clusterWords);
   const trusted = system !== undefined && protectors.includes(system);
   const trust = useAction(async (engine, signal) => {
     await engine['vault.trustSystem']({ dir, trusted: !trusted }, signal);
-    changed();
+    onChanged();
   });
   const unlock = useAction(async (engine, signal) => {
     await engine['vault.unlockBySystem']({ dir }, signal);
-    changed();
+    onChanged();
   });
   if (system === undefined || state === 'plain' || (state === 'locked' && !trusted)) return null;
-  const act = state === 'locked' ? unlock : trust;
-  const named = words.system(system);
-  const unlocked = trusted ? words.distrustSystem : words.trustSystem;
+  const action = state === 'locked' ? unlock : trust;
+  const keyringName = messages.system(system);
+  const trustLabel = trusted ? messages.distrustSystem : messages.trustSystem;
   return (
     <>
-      <ProblemList problems={act.problems} />
-      <Button size="xs" variant="default" loading={act.busy} onClick={() => act.run()}>
-        {state === 'locked' ? words.unlockBySystem(named) : unlocked(named)}
+      <ProblemList problems={action.problems} />
+      <Button size="xs" variant="default" loading={action.busy} onClick={() => action.run()}>
+        {state === 'locked' ? messages.unlockBySystem(keyringName) : trustLabel(keyringName)}
       </Button>
     </>
   );

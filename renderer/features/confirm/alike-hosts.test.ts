@@ -12,7 +12,7 @@ const step = (host: string, title: string, what: string, line: string): PlannedS
   changes: [{ what, kind: 'file', differences: [line] }],
 });
 
-test('hosts with the same steps and files are one group, whatever is written into the files', () => {
+test('groups hosts with the same steps and files, ignoring file contents', () => {
   const plan = [
     step('m1', 'init', 'file /etc/kubernetes/admin.conf', '+a'),
     step('w1', 'join', 'file /etc/hosts', '+w1'),
@@ -24,7 +24,7 @@ test('hosts with the same steps and files are one group, whatever is written int
   expect(groups[1]?.[1]).toEqual([plan[2]]);
 });
 
-test('a group names its hosts in the order in which people count', () => {
+test('sorts the host names of a group numerically', () => {
   const [group = []] = alikeHosts(['m3', 'm10', 'm1'].map((host) => step(host, 'join', 'file /etc/hosts', '')));
   expect(namesOf(group)).toEqual(['m1', 'm3', 'm10']);
 });

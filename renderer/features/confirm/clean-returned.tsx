@@ -4,17 +4,17 @@ import { useLanguage } from '../../locales/language.tsx';
 import { dialogOf } from '../../locales/operations.ts';
 import { useBegin } from '../../store/use-cluster.tsx';
 
-/** Offers to clean the hosts that came back after they were removed; nothing if the problems name none. */
+/** Offers to clean hosts that came back online after their nodes were removed. Renders nothing if no problem names one. */
 export function CleanReturned({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
-  const begin = useBegin();
+  const openDialog = useBegin();
   const nodes = problems.flatMap(({ code, host }) => (code === 'cluster.left-before' ? (host ?? []) : []));
-  const order = { operation: 'reset', nodes } as const;
+  const request = { operation: 'reset', nodes } as const;
   if (nodes.length === 0) return null;
   return (
     <div className="buttons">
-      <Button variant="default" onClick={() => begin?.(order)}>
-        {dialogOf(order, language).title}…
+      <Button variant="default" onClick={() => openDialog?.(request)}>
+        {dialogOf(request, language).title}…
       </Button>
     </div>
   );

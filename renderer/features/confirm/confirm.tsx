@@ -28,17 +28,14 @@ import { consoleWords } from '../../locales/console.ts';
 import { hasPending } from '../../store/pending.ts';
 import { PermanentSettings, RequestedChanges } from './requested.tsx';
 
-/**
- * Shows what will be done. While a run is in progress it shows a link to that instead, because nothing can be compared at the
- * same time.
- */
+/** Shows the plan for confirmation. While a run is in progress the hosts cannot be diffed, so it links to that run instead. */
 export function Confirm() {
   const running = useCluster(({ summary }) => summary.stage === 'running');
-  return running ? <RunGoesOn /> : <Planned />;
+  return running ? <RunInProgress /> : <PlanPreview />;
 }
 
-function RunGoesOn() {
-  const words = useWords(steps);
+function RunInProgress() {
+  const messages = useWords(steps);
   const dir = useCluster((state) => state.summary.dir);
   return (
     <Screen
@@ -49,76 +46,82 @@ function RunGoesOn() {
         </Button>
       }
     >
-      <Blank title={words.runGoesOn} lead={words.runGoesOnLead} />
+      <Blank title={messages.runInProgress} lead={messages.runInProgressLead} />
     </Screen>
   );
 }
 
-/** What will be done, once for all hosts on which the same is done. */
+/** The planned steps, shown once for each group of similar hosts. */
 const Hosts = memo(function Hosts({ steps }: Pick<Plan, 'steps'>) {
-  // drawn after the summary, in a frame of its own
-  const later = useDeferredValue(steps, []);
-  const groups = useMemo(() => alikeHosts(later), [later]);
-  const { shown, filter, more } = useLongList(groups, {
+  // rendered after the summary, in a separate frame
+  const deferredSteps = useDeferredValue(steps, []);
+  const groups = useMemo(() => alikeHosts(deferredSteps), [deferredSteps]);
+  const {
+    shown: visibleRows,
+    filter,
+    more: showMore,
+  } = useLongList(groups, {
     textOf: (hosts) => hosts.map(([{ host }]) => host).join(' '),
   });
   return (
     <>
       {filter}
-      {shown.map((hosts) => (
+      {visibleRows.map((hosts) => (
         <HostPlan key={hosts[0][0].host} hosts={hosts} />
       ))}
-      {more}
+      {showMore}
     </>
   );
 });
 
-/** What will be done, by host, and the button that starts it. */
-function Planned() {
-  const words = useWords(steps);
+/** The plan by host, and the button that starts it. */
+function PlanPreview() {
+  const messages = useWords(steps);
   const titles = useWords(shell).steps;
   const language = useLanguage();
   const store = useClusterStore();
-  const { dir, name, practice, run, stands } = useCluster((state) => state.summary);
+  const { dir, name, practice, run, stands: isDeployed } = useCluster((state) => state.summary);
   const accepted = useCluster((state) => state.draft.accepted);
-  const drafted = useSpec();
-  const text = 'text' in drafted ? drafted.text : '';
-  const named = useWords(consoleWords);
+  const draftSpec = useSpec();
+  const specText = 'text' in draftSpec ? draftSpec.text : '';
+  const consoleLabels = useWords(consoleWords);
   const pending = useCluster((state) => state.pending);
   const mayDiscard = useCluster(hasPending);
-  useEffect(() => void store.getState().askPending(), [store, text]);
-  const [round, setRound] = useState(0);
-  const [doing, setDoing] = useState<Extract<Preview, { type: 'doing' }>['what']>('reach');
-  const [plan, setPlan] = useState<(Plan & { readonly of: string }) | undefined>(undefined);
-  const [typed, setTyped] = useState('');
-  const [blocked, setBlocked] = useState<{ readonly blockers: readonly Finding[]; readonly of: string } | undefined>(undefined);
-  const order = `${round} ${JSON.stringify(accepted)} ${text}`;
+  useEffect(() => void store.getState().askPending(), [store, specText]);
+  const [attempt, setAttempt] = useState(0);
+  const [activity, setActivity] = useState<Extract<Preview, { type: 'doing' }>['what']>('reach');
+  const [plan, setPlan] = useState<(Plan & { readonly requestKey: string }) | undefined>(undefined);
+  const [confirmation, setConfirmation] = useState('');
+  const [blocked, setBlocked] = useState<{ readonly blockers: readonly Finding[]; readonly requestKey: string } | undefined>(
+    undefined,
+  );
+  const requestKey = `${attempt} ${JSON.stringify(accepted)} ${specText}`;
   const preview = useStream(
-    text === '' ? '' : `${language} ${order}`,
+    specText === '' ? '' : `${language} ${requestKey}`,
     async function* (engine, signal) {
       // the engine takes the bundle from the saved draft
       await store.getState().flush();
-      const input = { dir, spec: text, accepted: [...accepted], language, piecesOnly: true };
+      const input = { dir, spec: specText, accepted: [...accepted], language, piecesOnly: true };
       yield* withWholePlan(engine['plans.preview'](input, signal));
     },
     (item) => {
-      if (item.type === 'doing') setDoing(item.what);
+      if (item.type === 'doing') setActivity(item.what);
       else if (item.type === 'question') store.getState().ask(item.question);
-      else if (item.type === 'blocked') setBlocked({ ...item, of: order });
-      else startTransition(() => setPlan({ ...item, of: order }));
+      else if (item.type === 'blocked') setBlocked({ ...item, requestKey });
+      else startTransition(() => setPlan({ ...item, requestKey }));
     },
   );
-  const refused = preview.state === 'failed';
-  useEffect(() => store.getState().tellRefused(refused), [refused, store]);
-  const again = () => setRound((n) => n + 1);
+  const isRefused = preview.state === 'failed';
+  useEffect(() => store.getState().tellRefused(isRefused), [isRefused, store]);
+  const replan = () => setAttempt((n) => n + 1);
   const start = useAction(async (engine, signal) => {
     await store.getState().flush();
-    await engine['runs.start']({ dir, spec: text, accepted: [...accepted] }, signal);
+    await engine['runs.start']({ dir, spec: specText, accepted: [...accepted] }, signal);
     await store.getState().refresh();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   // the settings may have changed in another window
-  const shown = refused || plan?.of !== order ? undefined : plan;
+  const currentPlan = isRefused || plan?.requestKey !== requestKey ? undefined : plan;
   const changeSheet = useAction(async (engine, signal, planned: Plan['steps']) => {
     // the document does not show how files differ, which is most of a large plan
     const steps = planned.map((step) => ({ ...step, changes: step.changes.map((change) => ({ ...change, differences: [] })) }));
@@ -126,75 +129,77 @@ function Planned() {
     const sheet = await engine['documents.changeSheet'](input, signal);
     saveBytes(sheet.name, [sheet.content]);
   });
-  const forever = shown?.steps.some((step) => step.risk === 'irreversible' && !step.satisfied) ?? false;
-  const sure = !forever || typed.trim() === name;
+  const isIrreversible = currentPlan?.steps.some((step) => step.risk === 'irreversible' && !step.satisfied) ?? false;
+  const isConfirmed = !isIrreversible || confirmation.trim() === name;
   return (
     <Screen
-      title={stands ? named.settingsPages.confirm : titles.confirm}
-      lead={run === undefined && !stands ? words.confirmLead : words.confirmLeadAgain}
+      title={isDeployed ? consoleLabels.settingsPages.confirm : titles.confirm}
+      lead={run === undefined && !isDeployed ? messages.confirmLead : messages.confirmLeadAgain}
       aside={
-        shown !== undefined && (
+        currentPlan !== undefined && (
           <Menu>
             <Menu.Target>
               <Button variant="default" size="xs" loading={changeSheet.busy}>
-                {words.savePlan}
+                {messages.savePlan}
               </Button>
             </Menu.Target>
             <Menu.Dropdown>
-              <Menu.Item onClick={() => saveText(`${name}-plan.md`, 'text/markdown', shown.markdown)}>
-                {words.saveMarkdown}
+              <Menu.Item onClick={() => saveText(`${name}-plan.md`, 'text/markdown', currentPlan.markdown)}>
+                {messages.saveMarkdown}
               </Menu.Item>
-              <Menu.Item onClick={() => saveText(`${name}-plan.sh`, 'text/x-shellscript', shown.shell)}>
-                {words.saveShell}
+              <Menu.Item onClick={() => saveText(`${name}-plan.sh`, 'text/x-shellscript', currentPlan.shell)}>
+                {messages.saveShell}
               </Menu.Item>
-              <Menu.Item onClick={() => changeSheet.run(shown.steps)}>{words.saveChangeSheet}</Menu.Item>
+              <Menu.Item onClick={() => changeSheet.run(currentPlan.steps)}>{messages.saveChangeSheet}</Menu.Item>
             </Menu.Dropdown>
           </Menu>
         )
       }
-      why={forever ? words.sure(name) : undefined}
+      why={isIrreversible ? messages.confirmByName(name) : undefined}
       actions={
         <>
           {mayDiscard && (
             <Button variant="subtle" onClick={() => store.getState().begin({ operation: 'discard' })}>
-              {named.pending.discard}
+              {consoleLabels.pending.discard}
             </Button>
           )}
-          <Button variant="default" disabled={text === ''} onClick={again}>
-            {words.again}
+          <Button variant="default" disabled={specText === ''} onClick={replan}>
+            {messages.compareAgain}
           </Button>
-          {forever && (
+          {isIrreversible && (
             <TextInput
-              aria-label={words.typeName}
-              placeholder={words.typeName}
-              value={typed}
-              onChange={(event) => setTyped(event.currentTarget.value)}
+              aria-label={messages.typeName}
+              placeholder={messages.typeName}
+              value={confirmation}
+              onChange={(event) => setConfirmation(event.currentTarget.value)}
             />
           )}
-          <Button disabled={shown === undefined || !sure} loading={start.busy} onClick={() => start.run()}>
-            {stands ? named.pending.apply : words.start}
+          <Button disabled={currentPlan === undefined || !isConfirmed} loading={start.busy} onClick={() => start.run()}>
+            {isDeployed ? consoleLabels.pending.apply : messages.start}
           </Button>
         </>
       }
     >
       <ProblemList problems={[...start.problems, ...changeSheet.problems]} />
       <RequestedChanges changes={pending?.changes ?? []} />
-      {'problems' in drafted && <DraftWrong problems={drafted.problems} />}
-      {refused &&
-        (blocked?.of === order ? (
-          <PlanFindings findings={blocked.blockers} again={again} />
+      {'problems' in draftSpec && <DraftWrong problems={draftSpec.problems} />}
+      {isRefused &&
+        (blocked?.requestKey === requestKey ? (
+          <PlanFindings findings={blocked.blockers} again={replan} />
         ) : (
-          <ProblemList problems={preview.problems} retry={again} />
+          <ProblemList problems={preview.problems} retry={replan} />
         ))}
-      <CleanReturned problems={refused ? preview.problems : []} />
-      {text !== '' && shown === undefined && !refused && <Loading what={`${words.doing[doing]}…`} />}
-      {shown !== undefined && shown.steps.every(({ satisfied }) => satisfied) && <Blank title={words.nothingToDo} />}
-      {shown !== undefined && 'spec' in drafted && (
+      <CleanReturned problems={isRefused ? preview.problems : []} />
+      {specText !== '' && currentPlan === undefined && !isRefused && <Loading what={`${messages.doing[activity]}…`} />}
+      {currentPlan !== undefined && currentPlan.steps.every(({ satisfied }) => satisfied) && (
+        <Blank title={messages.nothingToDo} />
+      )}
+      {currentPlan !== undefined && 'spec' in draftSpec && (
         <>
-          <InShort spec={drafted.spec} steps={shown.steps} practice={practice} />
+          <InShort spec={draftSpec.spec} steps={currentPlan.steps} practice={practice} />
           <PermanentSettings settings={pending?.permanent ?? []} />
-          <NewFindings spec={drafted.spec} findings={shown.warnings} again={again} />
-          <Hosts steps={shown.steps} />
+          <NewFindings spec={draftSpec.spec} findings={currentPlan.warnings} again={replan} />
+          <Hosts steps={currentPlan.steps} />
         </>
       )}
     </Screen>

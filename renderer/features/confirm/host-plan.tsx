@@ -9,26 +9,26 @@ import { commandLine } from '../../../shared/model/text/shell-words.ts';
 import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';
-import { steps as dictionary } from '../../locales/steps.ts';
+import { steps as wizardMessages } from '../../locales/steps.ts';
 import type { Some } from '../../components/same.ts';
 import { type HostSteps, namesOf } from './alike-hosts.ts';
 
 /**
- * What a run does on hosts that are alike, shown for one of them: its steps with each change line by line, what else is affected,
- * and how to undo it. What is up to date already is folded.
+ * The plan for a group of similar hosts, shown for one of them: its steps with their diffs, the affected services, and how to
+ * undo it. Steps that are up to date are collapsed.
  */
 export function HostPlan({ hosts }: { readonly hosts: Some<HostSteps> }) {
-  const words = useWords(dictionary);
+  const messages = useWords(wizardMessages);
   const language = useLanguage();
   const common = useWords(shared);
-  const told = runbookWords[language];
+  const runbookLabels = runbookWords[language];
   const names = namesOf(hosts);
   const [first] = hosts;
-  const [chosen, choose] = useState(names[0] ?? '');
-  const steps = hosts.find(([{ host }]) => host === chosen) ?? first;
-  const open = steps.filter(({ satisfied }) => !satisfied);
-  const done = steps.filter(({ satisfied }) => satisfied);
-  const [changed] = changesByHost(steps, language);
+  const [selectedHost, setSelectedHost] = useState(names[0] ?? '');
+  const steps = hosts.find(([{ host }]) => host === selectedHost) ?? first;
+  const pendingSteps = steps.filter(({ satisfied }) => !satisfied);
+  const satisfiedSteps = steps.filter(({ satisfied }) => satisfied);
+  const [impact] = changesByHost(steps, language);
   const title = names.length === 1 ? first[0].host : `${names[0] ?? ''} … ${names.at(-1) ?? ''}`;
   return (
     <section className="panel" aria-label={title}>
@@ -38,38 +38,40 @@ export function HostPlan({ hosts }: { readonly hosts: Some<HostSteps> }) {
           {names.length > 1 && (
             <Select
               size="xs"
-              aria-label={words.shownHost}
+              aria-label={messages.shownHost}
               value={steps[0].host}
               data={names}
               searchable
               limit={40}
               allowDeselect={false}
-              onChange={(host) => choose(host ?? first[0].host)}
+              onChange={(host) => setSelectedHost(host ?? first[0].host)}
             />
           )}
           {names.length > 1 && <span className="chip number">{common.hosts(names.length)}</span>}
-          <span className={open.length === 0 ? 'chip ok' : 'quiet'}>
-            {open.length === 0 ? words.asItShould : words.hostSum(...countOf(open))}
+          <span className={pendingSteps.length === 0 ? 'chip ok' : 'quiet'}>
+            {pendingSteps.length === 0 ? messages.satisfied : messages.changeSummary(...countOf(pendingSteps))}
           </span>
         </span>
       </div>
-      {open.length > 0 && <Steps steps={open} />}
-      {done.length > 0 && (
+      {pendingSteps.length > 0 && <Steps steps={pendingSteps} />}
+      {satisfiedSteps.length > 0 && (
         <details className="disclosure done">
-          <summary>{words.upToDate(done.length)}</summary>
-          <Steps steps={done} />
+          <summary>{messages.upToDate(satisfiedSteps.length)}</summary>
+          <Steps steps={satisfiedSteps} />
         </details>
       )}
-      {changed && (
+      {impact && (
         <div className="undo">
           <dl>
-            <dt>{told.services}</dt>
-            <dd className={changed.services.length > 0 ? 'mono' : undefined}>{changed.services.join(', ') || told.noServices}</dd>
+            <dt>{runbookLabels.services}</dt>
+            <dd className={impact.services.length > 0 ? 'mono' : undefined}>
+              {impact.services.join(', ') || runbookLabels.noServices}
+            </dd>
           </dl>
           <details className="disclosure">
-            <summary>{told.undo}</summary>
+            <summary>{runbookLabels.undo}</summary>
             <ul>
-              {changed.undo.map((line) => (
+              {impact.undo.map((line) => (
                 <li key={line}>{line}</li>
               ))}
             </ul>
@@ -88,20 +90,20 @@ const Steps = ({ steps }: { readonly steps: readonly PlannedStep[] }) => (
   </ol>
 );
 
-/** Its changes may have thousands of lines, so they are only drawn when it is unfolded. */
+/** A step's changes may have thousands of lines, so they are only rendered when it is expanded. */
 function Step({ step }: { readonly step: PlannedStep }) {
   const language = useLanguage();
-  const [unfolded, setUnfolded] = useState(false);
+  const [isExpanded, setExpanded] = useState(false);
   return (
     <li>
-      <details className="disclosure" onToggle={({ currentTarget }) => setUnfolded(currentTarget.open)}>
+      <details className="disclosure" onToggle={({ currentTarget }) => setExpanded(currentTarget.open)}>
         <summary>
           <span className="step">{wordsOf(step.title, language)}</span>
           <span className="buttons">
-            <HowMuch step={step} />
+            <ChangeCount step={step} />
           </span>
         </summary>
-        {unfolded &&
+        {isExpanded &&
           step.changes.map((change) => <Change key={`${change.what} ${change.argv?.join(' ') ?? ''}`} change={change} />)}
       </details>
     </li>
@@ -109,20 +111,20 @@ function Step({ step }: { readonly step: PlannedStep }) {
 }
 
 /** The number of changes in a step; irreversible ones are marked. */
-function HowMuch({ step: { risk, satisfied, changes } }: { readonly step: PlannedStep }) {
-  const words = useWords(dictionary);
+function ChangeCount({ step: { risk, satisfied, changes } }: { readonly step: PlannedStep }) {
+  const messages = useWords(wizardMessages);
   const { risk: risks } = runbookWords[useLanguage()];
-  if (satisfied) return <span className="chip ok">{words.asItShould}</span>;
+  if (satisfied) return <span className="chip ok">{messages.satisfied}</span>;
   if (risk === 'read-only') return <span className="quiet">{risks[risk]}</span>;
   return (
     <>
       {risk === 'irreversible' && <span className="chip warn">{risks[risk]}</span>}
-      <span className="quiet number">{words.hostSum(...countOf([{ changes }]))}</span>
+      <span className="quiet number">{messages.changeSummary(...countOf([{ changes }]))}</span>
     </>
   );
 }
 
-/** The number of changes and of commands; tests do not count as changes. */
+/** Counts changes and commands; health checks are not counted. */
 export function countOf(steps: readonly Pick<PlannedStep, 'changes'>[]): [changes: number, commands: number] {
   const changes = steps.flatMap((step) => step.changes).filter(({ kind }) => !kindNamed(kind)?.isTest);
   const commands = changes.filter(({ argv }) => argv !== undefined).length;

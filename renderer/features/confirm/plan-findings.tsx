@@ -14,8 +14,8 @@ interface Props {
   readonly again: () => void;
 }
 
-/** Findings of the engine, which has asked the cluster too. Blockers can be accepted here, as on the page *Checks*. */
-export function PlanFindings({ findings, again }: Props) {
+/** Findings from the engine, which also queries the cluster. Blockers can be accepted here, as on the *Checks* page. */
+export function PlanFindings({ findings, again: onReplan }: Props) {
   const accepted = useAccepted();
   const [accepting, setAccepting] = useState<Alike | undefined>(undefined);
   return (
@@ -24,7 +24,7 @@ export function PlanFindings({ findings, again }: Props) {
         groups={groupFindings(findings, 'severity', accepted, [])}
         grouping="severity"
         surveying={false}
-        survey={again}
+        survey={onReplan}
         accept={setAccepting}
       />
       {accepting !== undefined && <AcceptDialog alike={accepting} close={() => setAccepting(undefined)} />}
@@ -32,11 +32,11 @@ export function PlanFindings({ findings, again }: Props) {
   );
 }
 
-const keyOf = ({ check, problem: { code, host } }: Finding): string => JSON.stringify([check, code, host]);
+const findingKey = ({ check, problem: { code, host } }: Finding): string => JSON.stringify([check, code, host]);
 
 /** The findings that the page *Checks* has not shown. */
-export function NewFindings({ spec, findings, again }: Props & { readonly spec: ClusterSpec }) {
+export function NewFindings({ spec, findings, again: onReplan }: Props & { readonly spec: ClusterSpec }) {
   const store = useClusterStore();
-  const seen = new Set(findingsOf(spec, store.getState()).findings.map(keyOf));
-  return <PlanFindings findings={findings.filter((finding) => !seen.has(keyOf(finding)))} again={again} />;
+  const alreadyShown = new Set(findingsOf(spec, store.getState()).findings.map(findingKey));
+  return <PlanFindings findings={findings.filter((finding) => !alreadyShown.has(findingKey(finding)))} again={onReplan} />;
 }

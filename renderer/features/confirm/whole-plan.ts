@@ -11,7 +11,7 @@ export interface Plan {
   readonly shell: string;
 }
 
-/** A preview with the pieces of its plan put together. A plan that did not arrive completely is never yielded. */
+/** Reassembles the plan that a preview streams in chunks. An incomplete plan is never yielded. */
 export async function* withWholePlan(
   preview: AsyncIterable<Preview>,
 ): AsyncGenerator<Plan | Extract<Preview, { type: 'doing' | 'question' | 'blocked' }>> {

@@ -21,23 +21,23 @@ import { useLive } from '../../store/use-look.ts';
 import { FlowButton } from './flow-button.tsx';
 import { Mark } from './mark.tsx';
 
-/** The backups in the workspace, also those of a deleted cluster, and the masters' own. */
+/** The backups page: those in the workspace, including those of a deleted cluster, and the scheduled ones on the masters. */
 export function Backups() {
   const title = useWords(consolePages.backups.title);
-  const words = useWords(consoleWords).backups;
+  const messages = useWords(consoleWords).backups;
   const language = useLanguage();
-  const { dir, stands, run } = useCluster(({ summary }) => summary);
+  const { dir, stands: isDeployed, run } = useCluster(({ summary }) => summary);
   const status = useLive().seen?.status;
-  const [backups, again] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
+  const [backups, refetch] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
     engine['backups.list']({ dir }, signal),
   );
-  const isThere = stands && status?.state.kind !== 'absent';
+  const clusterExists = isDeployed && status?.state.kind !== 'absent';
   return (
     <Screen
       title={title}
-      lead={words.lead}
+      lead={messages.lead}
       aside={
-        isThere && (
+        clusterExists && (
           <FlowButton
             variant="filled"
             disabled={status !== undefined && !mayDo(status.state.kind, 'back-up')}
@@ -48,110 +48,119 @@ export function Backups() {
         )
       }
     >
-      {isThere ? <Schedule scheduled={status?.scheduled} /> : <p className="banner">{words.deployFirst}</p>}
-      <Answer of={backups} again={again}>
-        {(list) => (list.length === 0 ? <Blank title={words.none} /> : <Saved backups={list} mayRestore={isThere} />)}
+      {clusterExists ? <Schedule scheduled={status?.scheduled} /> : <p className="banner">{messages.deployFirst}</p>}
+      <Answer of={backups} again={refetch}>
+        {(saved) =>
+          saved.length === 0 ? <Blank title={messages.none} /> : <BackupTable backups={saved} mayRestore={clusterExists} />
+        }
       </Answer>
     </Screen>
   );
 }
 
-/** As it was applied, whatever the draft says. */
+/** The backup schedule as it was applied, regardless of the draft. */
 function Schedule({ scheduled }: Pick<ClusterStatus, 'scheduled'>) {
-  const words = useWords(consoleWords).backups;
-  const told = useWords(statusWords);
-  const named = useWords(networkWords);
+  const messages = useWords(consoleWords).backups;
+  const statusLabels = useWords(statusWords);
+  const networkLabels = useWords(networkWords);
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const applied = useCluster(({ record }) => record?.spec.backup);
   const { latest, unknown, overdue } = scheduled ?? {};
   return (
     <Panel
-      title={named.backup}
+      title={networkLabels.backup}
       aside={
         <span className="buttons">
-          {latest && <FlowButton flow={(name) => ({ operation: 'back-up', name, fetch: true })}>{told.fetchBackup}</FlowButton>}
+          {latest && (
+            <FlowButton flow={(name) => ({ operation: 'back-up', name, fetch: true })}>{statusLabels.fetchBackup}</FlowButton>
+          )}
           <Button
             size="xs"
             variant="default"
             component="a"
             href={hashOf({ page: 'cluster', dir, step: 'network', field: 'backup.interval' })}
           >
-            {words.changeSchedule}
+            {messages.changeSchedule}
           </Button>
         </span>
       }
     >
       <p>
-        {applied ? words.schedule(named.everyHours(Number.parseInt(applied.interval, 10)), applied.retention) : words.noSchedule}
+        {applied
+          ? messages.schedule(networkLabels.everyHours(Number.parseInt(applied.interval, 10)), applied.retention)
+          : messages.noSchedule}
       </p>
       {scheduled && (
         <p className="quiet">
-          {latest ? told.scheduled(moment(latest.at, language), latest.host) : unknown === undefined && told.noScheduled}{' '}
-          {unknown && told.scheduledUnknown(unknown.join(', '))} {overdue && <Mark as="warn">{told.overdue}</Mark>}
+          {latest
+            ? statusLabels.scheduled(moment(latest.at, language), latest.host)
+            : unknown === undefined && statusLabels.noScheduled}{' '}
+          {unknown && statusLabels.scheduledUnknown(unknown.join(', '))}{' '}
+          {overdue && <Mark as="warn">{statusLabels.overdue}</Mark>}
         </p>
       )}
     </Panel>
   );
 }
 
-function Saved({ backups, mayRestore }: { readonly backups: readonly SavedBackup[]; readonly mayRestore: boolean }) {
-  const words = useWords(consoleWords).backups;
+function BackupTable({ backups, mayRestore }: { readonly backups: readonly SavedBackup[]; readonly mayRestore: boolean }) {
+  const messages = useWords(consoleWords).backups;
   const language = useLanguage();
   const cluster = useCluster(({ summary }) => summary.name);
-  const timeOf = (at: number) => `${day(at, language)} ${clock(at, language)}`;
-  const offer = offerOf('restore', language);
-  const present = minorOf(useDraft((draft) => draft.kubernetes));
+  const formatTimestamp = (at: number) => `${day(at, language)} ${clock(at, language)}`;
+  const restoreLabel = offerOf('restore', language);
+  const currentMinor = minorOf(useDraft((draft) => draft.kubernetes));
   const isInUpgrade = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
-  const isEarlier = (version: string): boolean => minorOf(version) < present;
-  const hasActions = mayRestore || backups.some(({ kubernetes }) => isEarlier(kubernetes));
+  const isOlderMinor = (version: string): boolean => minorOf(version) < currentMinor;
+  const hasActions = mayRestore || backups.some(({ kubernetes }) => isOlderMinor(kubernetes));
   return (
     <TablePanel
-      title={words.saved}
+      title={messages.saved}
       heads={[
-        words.made,
+        messages.made,
         'Kubernetes',
-        { right: words.nodes },
-        { right: words.size },
-        words.testRestore,
-        words.folder,
-        ...(hasActions ? [{ right: words.action }] : []),
+        { right: messages.nodes },
+        { right: messages.size },
+        messages.testRestore,
+        messages.folder,
+        ...(hasActions ? [{ right: messages.action }] : []),
       ]}
       rows={backups}
-      textOf={({ at, name }) => `${timeOf(at)} ${name}`}
+      textOf={({ at, name }) => `${formatTimestamp(at)} ${name}`}
     >
       {({ name, at, kubernetes, nodes, size, tested, former, path }) => (
         <tr key={name}>
           <td className="number">
-            {timeOf(at)} {former && <span className="chip">{words.former}</span>}
+            {formatTimestamp(at)} {former && <span className="chip">{messages.former}</span>}
             <div className="quiet">{ago(Date.now() - at, language)}</div>
           </td>
           <td className="mono">{kubernetes}</td>
           <td className="right number">{nodes}</td>
           <td className="right number">{bytes(size, language)}</td>
           <td>
-            <Mark as={tested ? '' : 'warn'}>{tested ? words.passed : words.untested}</Mark>
+            <Mark as={tested ? '' : 'warn'}>{tested ? messages.passed : messages.untested}</Mark>
           </td>
           <td className="mono whole" title={path}>
             backups/{name}
           </td>
           {hasActions && (
             <td className="right">
-              {mayRestore && !isEarlier(kubernetes) && (
+              {mayRestore && !isOlderMinor(kubernetes) && (
                 <FlowButton
-                  label={`${offer} ${timeOf(at)}`}
-                  flow={(ordered) => ({ operation: 'restore', backup: name, ordered, cluster })}
+                  label={`${restoreLabel} ${formatTimestamp(at)}`}
+                  flow={(requestedAt) => ({ operation: 'restore', backup: name, ordered: requestedAt, cluster })}
                 >
-                  {offer}
+                  {restoreLabel}
                 </FlowButton>
               )}{' '}
-              {(isEarlier(kubernetes) || (isInUpgrade && minorOf(kubernetes) === present)) && (
+              {(isOlderMinor(kubernetes) || (isInUpgrade && minorOf(kubernetes) === currentMinor)) && (
                 <FlowButton
                   variant="outline"
-                  label={`${words.rollBack.offer} ${timeOf(at)}`}
+                  label={`${messages.rollBack.offer} ${formatTimestamp(at)}`}
                   flow={() => ({ operation: 'roll-back', backup: name, version: kubernetes })}
                 >
-                  {words.rollBack.offer}
+                  {messages.rollBack.offer}
                 </FlowButton>
               )}
             </td>

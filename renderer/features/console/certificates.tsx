@@ -10,24 +10,24 @@ import { useBegin, useCluster } from '../../store/use-cluster.tsx';
 import { CertificatesInShort } from '../cluster/certificates-in-short.tsx';
 import { CertificatesPanel } from '../cluster/certificates-panel.tsx';
 
-/** When the certificates expire, what the nodes really have, and their renewal. */
+/** The certificates page: expiry dates, the certificates found on the nodes, and renewal. */
 export function Certificates() {
   const title = useWords(consolePages.certificates.title);
-  const words = useWords(clusterWords);
+  const messages = useWords(clusterWords);
   const dir = useCluster(({ summary }) => summary.dir);
-  const begin = useBegin();
+  const openDialog = useBegin();
   // an unfinished renewal has to be completed before anything else
-  const [goesOn, setUnfinished] = useState(false);
-  const [known, again] = useCall(dir, (engine, signal) => engine['handOver.summary']({ dir }, signal));
+  const [isResume, setIsResume] = useState(false);
+  const [handover, refetch] = useCall(dir, (engine, signal) => engine['handOver.summary']({ dir }, signal));
   const [vault] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
   const hasNoKeys = vault.state === 'answered' && vault.answer.erased !== undefined;
-  const renew = begin && (() => begin({ operation: 'renew', goesOn }));
+  const renew = openDialog && (() => openDialog({ operation: 'renew', goesOn: isResume }));
   return (
-    <Screen title={title} actions={goesOn && renew ? <Button onClick={renew}>{words.goOnRenewing}</Button> : undefined}>
-      <Answer of={known} again={again}>
+    <Screen title={title} actions={isResume && renew ? <Button onClick={renew}>{messages.resumeRenewal}</Button> : undefined}>
+      <Answer of={handover} again={refetch}>
         {({ certificates }) => <CertificatesInShort certificates={certificates} />}
       </Answer>
-      <CertificatesPanel dir={dir} looked={setUnfinished} renew={hasNoKeys ? undefined : renew} />
+      <CertificatesPanel dir={dir} looked={setIsResume} renew={hasNoKeys ? undefined : renew} />
     </Screen>
   );
 }

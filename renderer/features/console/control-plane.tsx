@@ -17,30 +17,33 @@ import { Mark } from './mark.tsx';
 import { isExpected } from './tones.ts';
 import { declarationOfHost } from '../../../shared/spec/endpoint-hosts.ts';
 
-/** The API server and the etcd member of each master, by their own answers, and which master has the VIP. */
+/** The state that each master's API server and etcd member report, and which master holds the VIP. */
 export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
-  const words = useWords(statusWords);
+  const messages = useWords(statusWords);
   const language = useLanguage();
-  const offer = offerOf('defrag', language);
+  const defragLabel = offerOf('defrag', language);
   const { etcd, apiServers, vip, state } = status;
-  const missed = isExpected(status);
-  const toneOf = (isGood: boolean, found: string) => (isGood || !missed ? '' : found === 'unknown' ? 'warn' : 'bad');
+  const shouldBeRunning = isExpected(status);
+  const toneFor = (isGood: boolean, reportedState: string) =>
+    isGood || !shouldBeRunning ? '' : reportedState === 'unknown' ? 'warn' : 'bad';
   return (
     <TablePanel
-      title={words.controlPlane}
+      title={messages.controlPlane}
       aside={
-        mayDo(state.kind, 'defrag') && <FlowButton flow={(ordered) => ({ operation: 'defrag', ordered })}>{offer}</FlowButton>
+        mayDo(state.kind, 'defrag') && (
+          <FlowButton flow={(requestedAt) => ({ operation: 'defrag', ordered: requestedAt })}>{defragLabel}</FlowButton>
+        )
       }
       before={
         vip !== undefined && (
           <p className="note">
-            {words.vip} <span className="mono">{vip.address}</span> <Holder vip={vip} missed={missed} />
-            {endpointHostsIn(status).map((one) => (
-              <span key={one.host}>
+            {messages.vip} <span className="mono">{vip.address}</span> <VipHolder vip={vip} missed={shouldBeRunning} />
+            {endpointHostsIn(status).map((endpointHost) => (
+              <span key={endpointHost.host}>
                 <br />
-                <span className="mono">{one.host}</span>{' '}
-                <Mark as={toneOf(one.pool.length === apiServers.length, one.state)}>
-                  {declarationOfHost(one.host).words.status(one)[language]}
+                <span className="mono">{endpointHost.host}</span>{' '}
+                <Mark as={toneFor(endpointHost.pool.length === apiServers.length, endpointHost.state)}>
+                  {declarationOfHost(endpointHost.host).words.status(endpointHost)[language]}
                 </Mark>
               </span>
             ))}
@@ -48,15 +51,15 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
         )
       }
       heads={[
-        words.host,
-        words.apiServer,
+        messages.host,
+        messages.apiServer,
         'etcd',
-        words.role,
-        words.version,
-        { right: words.size },
-        { right: words.inUse },
-        { right: words.quota },
-        { right: words.revision },
+        messages.role,
+        messages.version,
+        { right: messages.size },
+        { right: messages.inUse },
+        { right: messages.quota },
+        { right: messages.revision },
       ]}
       rows={etcd}
     >
@@ -66,14 +69,14 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
           <tr key={member.host}>
             <td className="mono long">{member.host}</td>
             <td>
-              <Mark as={toneOf(api === 'answers', api)}>{words.apis[api]}</Mark>
+              <Mark as={toneFor(api === 'answers', api)}>{messages.apis[api]}</Mark>
             </td>
             <td>
-              <Mark as={toneOf(member.state === 'healthy', member.state)}>
-                {alarmsOf(member).length > 0 ? words.alarm(alarmsOf(member).join(', ')) : words.members[member.state]}
+              <Mark as={toneFor(member.state === 'healthy', member.state)}>
+                {alarmsOf(member).length > 0 ? messages.alarm(alarmsOf(member).join(', ')) : messages.members[member.state]}
               </Mark>
             </td>
-            <Told member={member} />
+            <MemberCells member={member} />
           </tr>
         );
       }}
@@ -81,17 +84,27 @@ export function ControlPlane({ status }: { readonly status: ClusterStatus }) {
   );
 }
 
-function Holder({ vip, missed }: { readonly vip: NonNullable<ClusterStatus['vip']>; readonly missed: boolean }) {
-  const words = useWords(statusWords);
+function VipHolder({
+  vip,
+  missed: shouldBeRunning,
+}: {
+  readonly vip: NonNullable<ClusterStatus['vip']>;
+  readonly missed: boolean;
+}) {
+  const messages = useWords(statusWords);
   const separator = useLanguage() === 'zh' ? '、' : ', ';
   const [first, ...others] = vip.holders;
-  if (first === undefined) return <Mark as={missed ? 'bad' : ''}>{words.heldByNone}</Mark>;
-  return others.length === 0 ? words.heldBy(first) : <Mark as="bad">{words.heldBySeveral(vip.holders.join(separator))}</Mark>;
+  if (first === undefined) return <Mark as={shouldBeRunning ? 'bad' : ''}>{messages.heldByNone}</Mark>;
+  return others.length === 0 ? (
+    messages.heldBy(first)
+  ) : (
+    <Mark as="bad">{messages.heldBySeveral(vip.holders.join(separator))}</Mark>
+  );
 }
 
 /** The state that a member reports. */
-function Told({ member }: { readonly member: MemberStatus }) {
-  const words = useWords(statusWords);
+function MemberCells({ member }: { readonly member: MemberStatus }) {
+  const messages = useWords(statusWords);
   const language = useLanguage();
   if (!('version' in member))
     return (
@@ -107,16 +120,16 @@ function Told({ member }: { readonly member: MemberStatus }) {
   const { dbSize, dbSizeInUse, quota } = member;
   return (
     <>
-      <td>{member.leads ? words.leader : ''}</td>
+      <td>{member.leads ? messages.leader : ''}</td>
       <td className="mono long">{member.version}</td>
       <td className="right number">{mebibytes(dbSize, language)}</td>
       <td className="right number">{dbSizeInUse === undefined ? '–' : mebibytes(dbSizeInUse, language)}</td>
       <td className="right number">
         {quota === undefined ? (
-          words.quotaUnknown
+          messages.quotaUnknown
         ) : (
           <Mark as={isNearlyFull(dbSize, quota) ? 'warn' : ''}>
-            {words.ofQuota(Math.floor((100 * dbSize) / quota), binarySizeText(quota))}
+            {messages.ofQuota(Math.floor((100 * dbSize) / quota), binarySizeText(quota))}
           </Mark>
         )}
       </td>

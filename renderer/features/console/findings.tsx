@@ -16,53 +16,53 @@ import { useLive } from '../../store/use-look.ts';
 import { severityTones } from './tones.ts';
 import { endpointHostsIn } from '../../../shared/cluster/status.ts';
 
-const keyOf = ({ severity, problem: { code, params, evidence } }: HealthFinding) => [severity, code, params, evidence];
-const hostsOf = (alike: readonly HealthFinding[]): string[] => alike.flatMap(({ problem }) => problem.host ?? []);
+const findingKey = ({ severity, problem: { code, params, evidence } }: HealthFinding) => [severity, code, params, evidence];
+const affectedHosts = (group: readonly HealthFinding[]): string[] => group.flatMap(({ problem }) => problem.host ?? []);
 
 /** The findings of the health check, the most severe first, with one row for all hosts that have the same. */
 export function Findings({ findings }: { readonly findings: readonly HealthFinding[] }) {
-  const words = useWords(statusWords);
+  const messages = useWords(statusWords);
   const language = useLanguage();
-  const rows = useMemo(() => same(findings, keyOf), [findings]);
+  const rows = useMemo(() => same(findings, findingKey), [findings]);
   if (rows.length === 0) return null;
-  const textOf = (alike: Some<HealthFinding>): string => {
-    const [{ severity, problem }] = alike;
+  const getSearchText = (group: Some<HealthFinding>): string => {
+    const [{ severity, problem }] = group;
     const { what, found } = explainInWindow(problem, language);
-    return [healthWords[language].severities[severity], ...hostsOf(alike), what, found, problem.code].join(' ');
+    return [healthWords[language].severities[severity], ...affectedHosts(group), what, found, problem.code].join(' ');
   };
   return (
     <div className="health-findings">
       <TablePanel
-        title={words.findings}
+        title={messages.findings}
         aside={<span className="chip number">{findings.length}</span>}
-        heads={[words.severity, words.host, words.cause, words.consequence, words.next]}
+        heads={[messages.severity, messages.host, messages.cause, messages.consequence, messages.next]}
         rows={rows}
-        textOf={textOf}
+        textOf={getSearchText}
       >
-        {(alike) => <Row key={JSON.stringify(keyOf(alike[0]))} alike={alike} />}
+        {(group) => <Row key={JSON.stringify(findingKey(group[0]))} alike={group} />}
       </TablePanel>
     </div>
   );
 }
 
-function Row({ alike }: { readonly alike: Some<HealthFinding> }) {
+function Row({ alike: group }: { readonly alike: Some<HealthFinding> }) {
   const language = useLanguage();
-  const [{ severity, problem }] = alike;
+  const [{ severity, problem }] = group;
   const { what, found, expected, remedies } = explainInWindow(problem, language);
-  const [known] = useCauses(problem);
-  const cause = known?.cause.words[language](...known.named);
-  // the problems of etcd say in `found` what follows
+  const [recognised] = useCauses(problem);
+  const cause = recognised?.cause.words[language](...recognised.named);
+  // etcd's problems state the consequence in `found`
   const [observed, consequence] = problem.code.startsWith('etcd.') ? ['', found] : [found, expected];
   return (
     <tr>
       <td>
         <span className={`chip ${severityTones[severity]}`}>{healthWords[language].severities[severity]}</span>
       </td>
-      <Hosts names={hostsOf(alike)} />
+      <Hosts names={affectedHosts(group)} />
       <td>
         <strong>{what}</strong>
-        {[observed, cause?.what ?? ''].map((text, at) => (
-          <div key={at} className="quiet">
+        {[observed, cause?.what ?? ''].map((text, index) => (
+          <div key={index} className="quiet">
             <Prose text={text} />
           </div>
         ))}
@@ -84,19 +84,19 @@ function Row({ alike }: { readonly alike: Some<HealthFinding> }) {
 function Hosts({ names }: { readonly names: readonly string[] }) {
   const dir = useCluster(({ summary }) => summary.dir);
   const status = useLive().seen?.status;
-  const { shown, filter, more } = useLongList(names, { first: 3 });
+  const { shown: visibleRows, filter, more: showMore } = useLongList(names, { first: 3 });
   // an endpoint host has no page
   const hasPage = (host: string): boolean => status === undefined || endpointHostsIn(status).every((one) => one.host !== host);
   return (
     <td>
       {filter}
       {names.length === 0 && '–'}
-      {shown.map((node, at) => (
-        <div key={at} className="mono">
+      {visibleRows.map((node, index) => (
+        <div key={index} className="mono">
           {hasPage(node) ? <a href={hashOf({ page: 'cluster', dir, step: 'node-status', node })}>{node}</a> : node}
         </div>
       ))}
-      {more}
+      {showMore}
     </td>
   );
 }

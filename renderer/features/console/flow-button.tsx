@@ -4,7 +4,7 @@ import { nameAt } from '../../../shared/cluster/backups/backup.ts';
 import type { Flow } from '../../store/cluster.ts';
 import { useBegin } from '../../store/use-cluster.tsx';
 
-/** Opens the dialog of an operation. `flow` gets the present time, as a backup's name. */
+/** A button that opens an operation's dialog. `flow` receives the current time, formatted like a backup's name. */
 export function FlowButton({
   flow,
   variant = 'default',
@@ -13,21 +13,21 @@ export function FlowButton({
   children,
 }: {
   readonly flow: (now: string) => Flow;
-  /** `outline` is for what destroys. */
+  /** `outline` marks a destructive action. */
   readonly variant?: 'default' | 'filled' | 'outline';
   readonly label?: string;
   readonly disabled?: boolean;
   readonly children: ReactNode;
 }) {
-  const begin = useBegin();
+  const openDialog = useBegin();
   return (
     <Button
       size="xs"
       variant={variant}
       {...(variant === 'outline' && { color: 'red' })}
       aria-label={label}
-      disabled={disabled || !begin}
-      onClick={() => begin?.(flow(nameAt(new Date())))}
+      disabled={disabled || !openDialog}
+      onClick={() => openDialog?.(flow(nameAt(new Date())))}
     >
       {children}
     </Button>

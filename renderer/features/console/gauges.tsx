@@ -10,18 +10,18 @@ import { purposes } from '../../locales/purposes.ts';
 import { shared } from '../../locales/shared.ts';
 import { statusWords } from '../../locales/status.ts';
 
-/** The cluster in figures: its nodes, its latest backup, the first certificate to expire, and the fullest disk of etcd. */
+/** Summary cards: Ready nodes, the latest backup, the next certificate to expire, and the fullest etcd disk. */
 export function Gauges({ status }: { readonly status: ClusterStatus }) {
   const { at, expires, etcdDisks, hosts, nodes, scheduled } = status;
-  const backedUp = Math.max(backedUpIn(status) ?? 0, scheduled?.latest?.at ?? 0);
-  const words = useWords(statusWords);
+  const lastBackupAt = Math.max(backedUpIn(status) ?? 0, scheduled?.latest?.at ?? 0);
+  const messages = useWords(statusWords);
   const common = useWords(shared);
-  const named = useWords(after);
-  const purpose = useWords(purposes);
+  const handoverLabels = useWords(after);
+  const purposeLabels = useWords(purposes);
   const language = useLanguage();
-  const nameOf = (certificate: string) => {
-    const of = purposeOf(certificate);
-    return of === undefined ? certificate : purpose[of];
+  const purposeLabel = (certificate: string) => {
+    const purpose = purposeOf(certificate);
+    return purpose === undefined ? certificate : purposeLabels[purpose];
   };
   const [fullest] = [...etcdDisks].sort((a, b) => a.free / a.size - b.free / b.size);
   const support = supportOf(status);
@@ -30,30 +30,30 @@ export function Gauges({ status }: { readonly status: ClusterStatus }) {
   return (
     <div className="gauges">
       <Gauge
-        name={words.nodesReady}
-        value={nodes ? words.nodesOf(nodes.filter(({ ready }) => ready).length, hosts.length) : words.unknown}
+        name={messages.nodesReady}
+        value={nodes ? messages.nodesOf(nodes.filter(({ ready }) => ready).length, hosts.length) : messages.unknown}
       >
         {support && <small className="quiet">Kubernetes {support.version}</small>}
       </Gauge>
-      <Gauge name={words.latestBackup} value={backedUp === 0 ? words.none : ago(at - backedUp, language)}>
-        {backedUp > 0 && <small className="quiet">{moment(backedUp, language)}</small>}
+      <Gauge name={messages.latestBackup} value={lastBackupAt === 0 ? messages.none : ago(at - lastBackupAt, language)}>
+        {lastBackupAt > 0 && <small className="quiet">{moment(lastBackupAt, language)}</small>}
       </Gauge>
       {expires !== undefined && (
-        <Gauge name={words.certificates} value={named.days(days)}>
+        <Gauge name={messages.certificates} value={handoverLabels.days(days)}>
           <Meter
             share={(Date.parse(expires.until) - at) / Math.max(1, Date.parse(expires.until) - Date.parse(expires.from))}
             tone={days < 0 ? 'bad' : days < soonDays ? 'warn' : 'ok'}
-            label={`${words.certificates}: ${named.days(days)}`}
+            label={`${messages.certificates}: ${handoverLabels.days(days)}`}
           />
           <small className="quiet">
-            {words.expiresFirst(nameOf(expires.certificate), expires.host ?? '', day(expires.until, language))}
+            {messages.expiresFirst(purposeLabel(expires.certificate), expires.host ?? '', day(expires.until, language))}
           </small>
         </Gauge>
       )}
       {fullest !== undefined && (
-        <Gauge name={words.etcdDisk} value={space}>
-          <DiskMeter free={fullest.free} size={fullest.size} label={`${words.etcdDisk}: ${space}`} />
-          <small className="quiet">{words.fullest(fullest.host)}</small>
+        <Gauge name={messages.etcdDisk} value={space}>
+          <DiskMeter free={fullest.free} size={fullest.size} label={`${messages.etcdDisk}: ${space}`} />
+          <small className="quiet">{messages.fullest(fullest.host)}</small>
         </Gauge>
       )}
     </div>

@@ -9,55 +9,58 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { statusWords } from '../../locales/status.ts';
 import { Mark } from './mark.tsx';
 
-/** The three questions of health with their answers, as rows of a description list. */
+/**
+ * The three health questions (does it work, is it redundant, does it survive a reboot) and their answers, as description list
+ * rows.
+ */
 export function HealthAnswers({ health, status }: { readonly health: HealthReport; readonly status: ClusterStatus }) {
   const { works, masters, tolerates, reboots } = health;
-  const words = useWords(statusWords);
+  const messages = useWords(statusWords);
   const language = useLanguage();
   const questions = healthWords[language];
   const survives = allOf(masters.map((master) => master.survives));
-  // of a master that is lost already there is nothing to say
-  const lost = lostHosts(status);
-  const left = masters.filter(({ host }) => !lost.has(host));
-  const eachStopsApi = left.every(
+  // masters that are already lost are not listed
+  const lostHostNames = lostHosts(status);
+  const remainingMasters = masters.filter(({ host }) => !lostHostNames.has(host));
+  const eachStopsApi = remainingMasters.every(
     (master) => master.survives === 'no' && master.lacks.some((part) => ['quorum', 'api-server', 'endpoint'].includes(part)),
   );
-  const comesBack = allOf(reboots.map((host) => host.comesBack));
+  const survivesReboot = allOf(reboots.map((host) => host.comesBack));
   const hostsWith = (answer: Answer) => reboots.filter((one) => one.comesBack === answer).map(({ host }) => host);
   return (
     <>
-      <Answered question={questions.works} answer={works} bad="bad" />
-      <Answered question={questions.redundancy} answer={survives}>
+      <HealthAnswer question={questions.works} answer={works} bad="bad" />
+      <HealthAnswer question={questions.redundancy} answer={survives}>
         {isWorking(status.state) && (tolerates > 0 || eachStopsApi) && toleranceWords(tolerates, language)}
         {survives !== 'yes' && (
           <ul>
-            {left.map(({ host, survives: answer, lacks }) => (
+            {remainingMasters.map(({ host, survives: answer, lacks: missingParts }) => (
               <li key={host}>
-                <span className="mono">{host}</span> {words.without[answer](lackWords(lacks, language))}
+                <span className="mono">{host}</span> {messages.without[answer](lackWords(missingParts, language))}
               </li>
             ))}
           </ul>
         )}
-      </Answered>
-      <Answered question={questions.reboot} answer={comesBack}>
+      </HealthAnswer>
+      <HealthAnswer question={questions.reboot} answer={survivesReboot}>
         {(['no', 'unknown'] as const)
           .filter((answer) => hostsWith(answer).length > 0)
-          .map((answer) => words.reboots[answer](listed(hostsWith(answer), language, 6)))
+          .map((answer) => messages.reboots[answer](listed(hostsWith(answer), language, 6)))
           .join(' ')}
-      </Answered>
+      </HealthAnswer>
     </>
   );
 }
 
-function Answered({
+function HealthAnswer({
   question,
   answer,
-  bad = 'warn',
+  bad: failureTone = 'warn',
   children,
 }: {
   readonly question: string;
   readonly answer: Answer;
-  /** The colour of a no. */
+  /** The colour of the answer "no". */
   readonly bad?: 'warn' | 'bad';
   readonly children?: ReactNode;
 }) {
@@ -67,7 +70,7 @@ function Answered({
       <dt>{question}</dt>
       <dd>
         <strong className="answer">
-          <Mark as={answer === 'yes' ? '' : answer === 'no' ? bad : 'warn'}>{answers[answer]}</Mark>
+          <Mark as={answer === 'yes' ? '' : answer === 'no' ? failureTone : 'warn'}>{answers[answer]}</Mark>
         </strong>{' '}
         {children}
       </dd>

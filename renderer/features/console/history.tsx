@@ -13,18 +13,18 @@ import { hashOf } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { NotifyPanel } from '../cluster/notify-panel.tsx';
 
-/** Every run of the cluster, the latest first, and who is told of their ends. */
+/** The history page: all runs, the latest first, and the webhook that is notified when one ends. */
 export function History() {
   const title = useWords(consolePages.history.title);
-  const words = useWords(after);
+  const messages = useWords(after);
   const { dir, run } = useCluster(({ summary }) => summary);
-  const [runs, again] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
+  const [runs, refetch] = useCall(`${dir} ${run?.id ?? ''} ${run?.outcome ?? ''}`, (engine, signal) =>
     engine['runs.list']({ dir }, signal),
   );
   return (
     <Screen title={title}>
-      <Answer of={runs} again={again}>
-        {(list) => (list.length === 0 ? <Blank title={words.noRuns} /> : <Runs dir={dir} runs={list} />)}
+      <Answer of={runs} again={refetch}>
+        {(list) => (list.length === 0 ? <Blank title={messages.noRuns} /> : <Runs dir={dir} runs={list} />)}
       </Answer>
       <NotifyPanel dir={dir} />
     </Screen>
@@ -34,35 +34,35 @@ export function History() {
 const tones = { success: 'ok', failed: 'bad', cancelled: 'warn', live: 'run', paused: 'warn', interrupted: 'warn' } as const;
 
 function Runs({ dir, runs }: { readonly dir: string; readonly runs: readonly RunSummary[] }) {
-  const words = useWords(after);
-  const told = useWords(deploy);
+  const messages = useWords(after);
+  const runLabels = useWords(deploy);
   const language = useLanguage();
   const latest = useCluster(({ summary }) => summary.run);
-  const resultOf = ({ id, outcome, live }: RunSummary): keyof typeof tones =>
+  const runOutcome = ({ id, outcome, live }: RunSummary): keyof typeof tones =>
     latest?.id === id && latest.paused === true ? 'paused' : (outcome ?? (live ? 'live' : 'interrupted'));
-  // the first release did not store what a run was
-  const nameOf = (run: RunSummary) => (run.operation === undefined ? words.someRun : runTitles(run, language).name);
+  // the first release did not store a run's operation
+  const runLabel = (run: RunSummary) => (run.operation === undefined ? messages.someRun : runTitles(run, language).name);
   return (
     <TablePanel
-      title={words.runs}
-      heads={[words.operation, words.started, words.took, words.outcome]}
+      title={messages.runs}
+      heads={[messages.operation, messages.started, messages.duration, messages.outcome]}
       rows={runs}
       textOf={(run) =>
-        [nameOf(run), ...(run.nodes ?? []), moment(run.startedAt, language), words.outcomes[resultOf(run)]].join(' ')
+        [runLabel(run), ...(run.nodes ?? []), moment(run.startedAt, language), messages.outcomes[runOutcome(run)]].join(' ')
       }
     >
       {(run) => (
         <tr key={run.id}>
           <td>
             <a href={hashOf({ page: 'cluster', dir, ...(run === runs[0] ? { step: 'deploy' } : { run: run.id }) })}>
-              {nameOf(run)}
+              {runLabel(run)}
             </a>
           </td>
           <td className="number">{moment(run.startedAt, language)}</td>
           <td className="number">{run.finishedAt === undefined ? '–' : span(run.finishedAt - run.startedAt, language)}</td>
           <td>
-            <span className={`chip ${tones[resultOf(run)]}`}>{words.outcomes[resultOf(run)]}</span>{' '}
-            {run.skipped !== undefined && <span className="chip warn">{told.skipped(run.skipped.length)}</span>}
+            <span className={`chip ${tones[runOutcome(run)]}`}>{messages.outcomes[runOutcome(run)]}</span>{' '}
+            {run.skipped !== undefined && <span className="chip warn">{runLabels.skipped(run.skipped.length)}</span>}
           </td>
         </tr>
       )}

@@ -9,39 +9,40 @@ export interface NodeRow extends HostStatus {
   readonly state: NodeState;
   readonly version: string | undefined;
   readonly isCordoned: boolean;
-  /** Whether its host is gone or was installed anew, so that it can only be replaced or given up. */
+  /** Whether the host is gone or was reinstalled, so that the node can only be replaced or removed. */
   readonly isLost: boolean;
-  /** The worst of its findings, advice aside, and their number. */
+  /** The highest severity and the number of the node's findings, excluding advice. */
   readonly faults: { readonly severity: HealthFinding['severity']; readonly count: number } | undefined;
 }
 
 export function nodeRows(status: ClusterStatus): NodeRow[] {
   const { hosts, nodes, condition } = status;
-  const objects = new Map(nodes?.map((node) => [node.name, node]));
+  const nodeObjects = new Map(nodes?.map((node) => [node.name, node]));
   const [lost, faults] = [lostHosts(status), faultsByHost(status)];
   const replaced = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
-  const isOff = meaningOf(status) === 'shut-down';
+  const isShutDown = meaningOf(status) === 'shut-down';
   return hosts.map((host) => {
-    const object = objects.get(host.hostname ?? host.name);
-    const found = faults.get(host.name) ?? [];
-    const isOnlyRefused = object !== undefined && found.some(({ problem }) => problem.code === 'health.login-refused');
-    const stateOf = (): NodeState => {
-      if (isOff) return 'stopped';
+    const nodeObject = nodeObjects.get(host.hostname ?? host.name);
+    const hostFindings = faults.get(host.name) ?? [];
+    const isOnlyLoginRefused =
+      nodeObject !== undefined && hostFindings.some(({ problem }) => problem.code === 'health.login-refused');
+    const deriveState = (): NodeState => {
+      if (isShutDown) return 'stopped';
       if (replaced.includes(host.name)) return 'not-joined';
-      if (!host.reached && !isOnlyRefused) return 'unreachable';
+      if (!host.reached && !isOnlyLoginRefused) return 'unreachable';
       if (host.belongs === 'elsewhere') return 'foreign';
       if (nodes === undefined) return 'unknown';
-      if (object === undefined || host.belongs === 'nowhere') return 'not-joined';
-      return object.ready ? 'ready' : 'not-ready';
+      if (nodeObject === undefined || host.belongs === 'nowhere') return 'not-joined';
+      return nodeObject.ready ? 'ready' : 'not-ready';
     };
-    const [worst] = found;
+    const [worst] = hostFindings;
     return {
       ...host,
-      state: stateOf(),
-      version: object?.version,
-      isCordoned: object?.cordoned === true,
+      state: deriveState(),
+      version: nodeObject?.version,
+      isCordoned: nodeObject?.cordoned === true,
       isLost: lost.has(host.name),
-      faults: worst && { severity: worst.severity, count: found.length },
+      faults: worst && { severity: worst.severity, count: hostFindings.length },
     };
   });
 }

@@ -24,24 +24,26 @@ import { type NodeRow, nodeRows } from './node-rows.ts';
 import { ServiceLogs } from './service-logs.tsx';
 import { WithStatus } from './with-status.tsx';
 
-/** One node: its state, what Kubernetes says of it, its logs, and what can be done with it. */
+/** The node details page: status, conditions, pods, events, logs and actions. */
 export function NodePage({ name }: { readonly name: string }) {
-  const words = useWords(consoleWords).nodes;
+  const messages = useWords(consoleWords).nodes;
   const status = useLive().seen?.status;
   const row = status && nodeRows(status).find((one) => one.name === name);
   return (
-    <Screen title={name} aside={row && isWorking(status.state) && <Actions row={row} />}>
-      <WithStatus>{(now) => (row ? <Node row={row} status={now} /> : <Blank title={words.noSuchNode} />)}</WithStatus>
+    <Screen title={name} aside={row && isWorking(status.state) && <NodeActions row={row} />}>
+      <WithStatus>
+        {(currentStatus) => (row ? <NodeOverview row={row} status={currentStatus} /> : <Blank title={messages.noSuchNode} />)}
+      </WithStatus>
     </Screen>
   );
 }
 
-function Actions({ row: { name, isLost, isCordoned, reached, hostname } }: { readonly row: NodeRow }) {
-  const words = useWords(consoleWords).nodes;
+function NodeActions({ row: { name, isLost, isCordoned, reached, hostname } }: { readonly row: NodeRow }) {
+  const messages = useWords(consoleWords).nodes;
   const { replace } = useWords(operationWords);
   const language = useLanguage();
   const nodes = [name];
-  // it has left already, or has not begun to join
+  // the node was already removed, or has not started to join
   if (hostname === undefined) return null;
   return (
     <span className="buttons">
@@ -51,13 +53,15 @@ function Actions({ row: { name, isLost, isCordoned, reached, hostname } }: { rea
         <>
           {([isCordoned ? 'uncordon' : 'cordon', 'drain'] as const).map((action) => (
             <FlowButton key={action} flow={() => ({ operation: 'node-maintenance', action, nodes })}>
-              {words[action]}
+              {messages[action]}
             </FlowButton>
           ))}
-          <FlowButton flow={(ordered) => ({ operation: 'reboot', ordered, nodes })}>{offerOf('reboot', language)}</FlowButton>
+          <FlowButton flow={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes })}>
+            {offerOf('reboot', language)}
+          </FlowButton>
         </>
       )}
-      {/* a host that is not reached can only be given up; the dialog says what that means */}
+      {/* an unreachable node can only be removed without cleaning its host; the dialog explains that */}
       <FlowButton variant="outline" flow={() => ({ operation: 'leave', nodes, gone: isLost || !reached })}>
         {offerOf('leave', language)}
       </FlowButton>
@@ -65,67 +69,67 @@ function Actions({ row: { name, isLost, isCordoned, reached, hostname } }: { rea
   );
 }
 
-function Node({ row, status }: { readonly row: NodeRow; readonly status: ClusterStatus }) {
-  const words = useWords(consoleWords).nodes;
-  const { again, looking } = useLive();
+function NodeOverview({ row, status }: { readonly row: NodeRow; readonly status: ClusterStatus }) {
+  const messages = useWords(consoleWords).nodes;
+  const { again: refresh, looking: isLoading } = useLive();
   const { name, hostname, address, nodeAddress = address, roles = [], version, usage, reached } = row;
   const via = status.apiServers.find(({ state }) => state === 'answers')?.host;
   return (
     <>
       <ClusterOverview
         facts={[
-          [words.state, <NodeStateMark key="state" row={row} />],
-          [words.roles, roles.join(', ')],
-          [words.address, nodeAddress],
-          ...(hostname !== undefined && hostname !== name ? [[words.hostname, hostname] as const] : []),
-          [words.version, version ?? '–'],
-          [words.cpu, <Load key="cpu" usage={usage} />],
-          [words.memory, <Used key="memory" usage={usage} of="memory" />],
-          [words.disk, <Used key="disk" usage={usage} of="disk" />],
+          [messages.state, <NodeStateMark key="state" row={row} />],
+          [messages.roles, roles.join(', ')],
+          [messages.address, nodeAddress],
+          ...(hostname !== undefined && hostname !== name ? [[messages.hostname, hostname] as const] : []),
+          [messages.version, version ?? '–'],
+          [messages.cpu, <Load key="cpu" usage={usage} />],
+          [messages.memory, <Used key="memory" usage={usage} of="memory" />],
+          [messages.disk, <Used key="disk" usage={usage} of="disk" />],
         ]}
       />
       <Findings findings={status.health?.findings.filter(({ problem }) => problem.host === name) ?? []} />
-      <Unreached problems={status.problems.filter(({ host }) => host === name)} again={again} looking={looking} />
+      <Unreached problems={status.problems.filter(({ host }) => host === name)} again={refresh} looking={isLoading} />
       {via === undefined || version === undefined ? (
-        <p className="quiet">{via === undefined ? words.noApi : words.noObject}</p>
+        <p className="quiet">{via === undefined ? messages.noApi : messages.noObject}</p>
       ) : (
-        <Details node={name} via={via} state={`${row.state} ${String(row.isCordoned)}`} />
+        <KubernetesDetails node={name} via={via} state={`${row.state} ${String(row.isCordoned)}`} />
       )}
       {reached && <ServiceLogs node={name} isMaster={roles.includes('master')} />}
     </>
   );
 }
 
-/** @param state read again when this changes */
-function Details({ node, via, state }: { readonly node: string; readonly via: string; readonly state: string }) {
-  const words = useWords(consoleWords).nodes;
+/** Conditions, pods and events from the API server on `via`. Refetched when `state` changes. */
+function KubernetesDetails({ node, via, state }: { readonly node: string; readonly via: string; readonly state: string }) {
+  const messages = useWords(consoleWords).nodes;
   const language = useLanguage();
   const store = useClusterStore();
-  const [round, setRound] = useState(0);
-  const [read, setRead] = useState<{ readonly details: NodeDetails; readonly at: number } | undefined>(undefined);
+  const [attempt, setAttempt] = useState(0);
+  const [response, setResponse] = useState<{ readonly details: NodeDetails; readonly at: number } | undefined>(undefined);
   const stream = useStream(
-    `${node} ${via} ${state} ${round}`,
+    `${node} ${via} ${state} ${attempt}`,
     (engine, signal) => engine['status.node']({ dir: store.getState().summary.dir, node, via }, signal),
-    (item) => (item.type === 'question' ? store.getState().ask(item.question) : setRead({ ...item, at: Date.now() })),
+    (item) => (item.type === 'question' ? store.getState().ask(item.question) : setResponse({ ...item, at: Date.now() })),
   );
-  const again = () => setRound(round + 1);
-  if (stream.state === 'failed') return <ProblemList problems={stream.problems} retry={again} />;
-  if (read === undefined) return <Loading />;
-  const { system, conditions, pods, events } = read.details;
+  const refetch = () => setAttempt(attempt + 1);
+  if (stream.state === 'failed') return <ProblemList problems={stream.problems} retry={refetch} />;
+  if (response === undefined) return <Loading />;
+  const { system, conditions, pods, events } = response.details;
   return (
     <>
       <TablePanel
-        title={words.conditions}
+        title={messages.conditions}
         aside={
           <>
-            <span className="quiet">{moment(read.at, language)}</span>
-            <Button size="xs" variant="default" loading={stream.state === 'open'} onClick={again}>
-              {words.refresh}
+            <span className="quiet">{moment(response.at, language)}</span>
+            <Button size="xs" variant="default" loading={stream.state === 'open'} onClick={refetch}>
+              {messages.refresh}
             </Button>
           </>
         }
         before={<p className="note quiet long">{[system.os, system.kernel, system.runtime].join(' · ')}</p>}
-        heads={[words.condition, words.state, words.message]}
+        heads={[messages.condition, messages.state, messages.message]}
         rows={conditions}
       >
         {({ type, status, message }, index) => (
@@ -139,8 +143,8 @@ function Details({ node, via, state }: { readonly node: string; readonly via: st
         )}
       </TablePanel>
       <TablePanel
-        title={words.pods}
-        heads={[words.name, words.namespace, words.state, { right: words.restarts }]}
+        title={messages.pods}
+        heads={[messages.name, messages.namespace, messages.state, { right: messages.restarts }]}
         rows={pods}
         urgency={({ ready }) => Number(!ready)}
       >
@@ -150,7 +154,7 @@ function Details({ node, via, state }: { readonly node: string; readonly via: st
             <td className="mono">{namespace}</td>
             <td>
               <Mark as={ready || phase === 'Succeeded' ? '' : 'bad'}>
-                {phase === 'Running' && !ready ? words.states['not-ready'] : phase}
+                {phase === 'Running' && !ready ? messages.states['not-ready'] : phase}
               </Mark>
             </td>
             <td className="right number">{restarts}</td>
@@ -158,13 +162,13 @@ function Details({ node, via, state }: { readonly node: string; readonly via: st
         )}
       </TablePanel>
       {events.length === 0 ? (
-        <Panel title={words.events}>
-          <p className="quiet">{words.noEvents}</p>
+        <Panel title={messages.events}>
+          <p className="quiet">{messages.noEvents}</p>
         </Panel>
       ) : (
         <TablePanel
-          title={words.events}
-          heads={[words.lastSeen, words.reason, words.message, { right: words.count }]}
+          title={messages.events}
+          heads={[messages.lastSeen, messages.reason, messages.message, { right: messages.count }]}
           rows={events}
         >
           {({ at, isWarning, reason, message, count }, index) => (

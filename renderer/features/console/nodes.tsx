@@ -15,10 +15,10 @@ import { type NodeRow, nodeRows, nodeTones } from './node-rows.ts';
 import { NodePage } from './node.tsx';
 import { WithStatus } from './with-status.tsx';
 
-/** All nodes in one live table, or the node in the address. */
+/** The live table of all nodes, or the details of the node in the URL. */
 export function NodeStatus() {
   const title = useWords(consolePages['node-status'].title);
-  const words = useWords(consoleWords);
+  const messages = useWords(consoleWords);
   const route = useRoute();
   const state = useLive().seen?.status.state;
   if (route.page === 'cluster' && route.node !== undefined) return <NodePage key={route.node} name={route.node} />;
@@ -28,11 +28,11 @@ export function NodeStatus() {
       title={title}
       aside={
         <span className="buttons">
-          <FlowButton disabled={isDown} flow={(ordered) => ({ operation: 'reboot', ordered, nodes: [] })}>
-            {words.nodes.rebootAll}
+          <FlowButton disabled={isDown} flow={(requestedAt) => ({ operation: 'reboot', ordered: requestedAt, nodes: [] })}>
+            {messages.nodes.rebootAll}
           </FlowButton>
           <FlowButton disabled={isDown} flow={() => ({ operation: 'add-nodes' })}>
-            {words.add.offer}
+            {messages.add.offer}
           </FlowButton>
         </span>
       }
@@ -43,23 +43,32 @@ export function NodeStatus() {
 }
 
 function Table({ status }: { readonly status: ClusterStatus }) {
-  const words = useWords(consoleWords).nodes;
+  const messages = useWords(consoleWords).nodes;
   const dir = useCluster(({ summary }) => summary.dir);
   const rows = useMemo(() => nodeRows(status), [status]);
-  // joined by hand: Barque has no login for them
-  const others = useMemo(() => {
-    const known = new Set(status.hosts.map(({ name, hostname = name }) => hostname));
-    return (status.nodes ?? []).map(({ name }) => name).filter((name) => !known.has(name));
+  // nodes that were joined manually: Barque has no login for them
+  const unmanagedNodes = useMemo(() => {
+    const managedNames = new Set(status.hosts.map(({ name, hostname = name }) => hostname));
+    return (status.nodes ?? []).map(({ name }) => name).filter((name) => !managedNames.has(name));
   }, [status]);
   return (
     <>
       <div className="live-nodes">
         <TablePanel
-          title={words.all}
-          heads={[words.name, words.state, words.roles, words.address, words.version, words.cpu, words.memory, words.disk]}
+          title={messages.all}
+          heads={[
+            messages.name,
+            messages.state,
+            messages.roles,
+            messages.address,
+            messages.version,
+            messages.cpu,
+            messages.memory,
+            messages.disk,
+          ]}
           rows={rows}
           textOf={({ name, hostname = '', address, nodeAddress = '', roles = [], state }) =>
-            [name, hostname, address, nodeAddress, ...roles, words.states[state]].join(' ')
+            [name, hostname, address, nodeAddress, ...roles, messages.states[state]].join(' ')
           }
           urgency={({ state, isCordoned, faults }) =>
             ['', 'warn', 'bad'].indexOf(nodeTones[state]) + Number(isCordoned) + (faults ? 2 : 0)
@@ -68,7 +77,9 @@ function Table({ status }: { readonly status: ClusterStatus }) {
           {(row) => <Row key={row.name} dir={dir} row={row} />}
         </TablePanel>
       </div>
-      {others.length > 0 && <p className="quiet long">{words.others(others.length, others.slice(0, 20).join(', '))}</p>}
+      {unmanagedNodes.length > 0 && (
+        <p className="quiet long">{messages.others(unmanagedNodes.length, unmanagedNodes.slice(0, 20).join(', '))}</p>
+      )}
     </>
   );
 }
@@ -100,6 +111,6 @@ const Row = memo(
       </tr>
     );
   },
-  // each status has new objects
-  (before, now) => JSON.stringify(before) === JSON.stringify(now),
+  // every status update creates new objects
+  (previous, next) => JSON.stringify(previous) === JSON.stringify(next),
 );

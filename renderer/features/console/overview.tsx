@@ -21,7 +21,7 @@ import { statusWords } from '../../locales/status.ts';
 import { hashOf } from '../../router/route.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { useLive } from '../../store/use-look.ts';
-import { wasBegun } from '../../store/was-begun.ts';
+import { wasBegun } from '../../store/cluster.ts';
 import { overviewPanels } from '../operations/registry.ts';
 import { resultOf } from '../operations/run-display.ts';
 import { ControlPlane } from './control-plane.tsx';
@@ -32,22 +32,22 @@ import { SkippedSteps } from './skipped-steps.tsx';
 import { StatePanel } from './state-panel.tsx';
 import { isExpected } from './tones.ts';
 
-/** The first page of a cluster: whether it is well, and what needs doing. It follows the cluster while it can be seen. */
+/** The overview page: the cluster's health and the recommended actions. The status is polled while the page is visible. */
 export function Overview() {
   const { overview } = useWords(shell);
-  const words = useWords(after);
-  const named = useWords(consoleWords);
+  const messages = useWords(after);
+  const consoleLabels = useWords(consoleWords);
   const language = useLanguage();
   const summary = useCluster((state) => state.summary);
-  const { dir, stage, stands, condition } = summary;
-  const look = useLive();
-  const status = look.seen?.status;
+  const { dir, stage, stands: isDeployed, condition } = summary;
+  const live = useLive();
+  const status = live.seen?.status;
   const facts = (
     <ClusterOverview
       facts={[
-        // a green "deployed" would contradict the state that was seen
-        ...(stands ? [] : [[words.stage, <StageChips key="stage" of={summary} />] as const]),
-        [words.workspace, dir],
+        // a green "deployed" could contradict the observed state
+        ...(isDeployed ? [] : [[messages.stage, <StageChips key="stage" of={summary} />] as const]),
+        [messages.workspace, dir],
       ]}
     />
   );
@@ -58,7 +58,7 @@ export function Overview() {
         lead={condition?.kind === 'deleted' ? resultOf({ operation: 'reset' }).note?.[language] : undefined}
         actions={
           <Button component="a" href={hashOf({ page: 'cluster', dir, step: stage === 'survey' ? 'survey' : 'package' })}>
-            {named.toWizard}
+            {consoleLabels.toWizard}
           </Button>
         }
       >
@@ -71,10 +71,10 @@ export function Overview() {
       title={overview}
       aside={
         <span className="buttons">
-          {stands && (
+          {isDeployed && (
             <>
               <FlowButton disabled={status !== undefined && !mayRepair(status)} flow={() => ({ operation: 'repair' })}>
-                {named.repair}
+                {consoleLabels.repair}
               </FlowButton>
               <FlowButton
                 disabled={status !== undefined && !mayDo(status.state.kind, 'back-up')}
@@ -83,7 +83,7 @@ export function Overview() {
                 {offerOf('back-up', language)}
               </FlowButton>
               <FlowButton disabled={isDown} flow={() => ({ operation: 'add-nodes' })}>
-                {named.add.offer}
+                {consoleLabels.add.offer}
               </FlowButton>
             </>
           )}
@@ -92,9 +92,9 @@ export function Overview() {
       }
     >
       <LatestRun status={status} />
-      <ProblemList problems={look.problems} retry={look.again} />
-      <StatePanel look={look} />
-      {status !== undefined && <Parts status={status} />}
+      <ProblemList problems={live.problems} retry={live.again} />
+      <StatePanel look={live} />
+      {status !== undefined && <StatusPanels status={status} />}
       {facts}
     </Screen>
   );
@@ -102,10 +102,10 @@ export function Overview() {
 
 const mayRepair = (status: ClusterStatus): boolean => mayDo(status.state.kind, 'repair') && meaningOf(status) !== 'shut-down';
 
-/** A run that is in progress, or did not come to its end. */
+/** A banner for a run that is in progress or did not finish. */
 function LatestRun({ status }: { readonly status: ClusterStatus | undefined }) {
-  const words = useWords(statusWords);
-  const told = useWords(deploy);
+  const messages = useWords(statusWords);
+  const runLabels = useWords(deploy);
   const language = useLanguage();
   const { dir, stage, run } = useCluster(({ summary }) => summary);
   if (run === undefined || stage === 'finished') return null;
@@ -114,22 +114,22 @@ function LatestRun({ status }: { readonly status: ClusterStatus | undefined }) {
   // its title would contradict the health below
   if (restoresHealth && stage !== 'running' && status && isHealthy(status)) return null;
   const { name, running, failed } = runTitles(run, language);
-  const stopped = run.outcome === 'cancelled' ? told.cancelled(name) : told.interrupted(name);
-  const going = run.paused === true ? told.pausedTitle(name) : running;
+  const stoppedTitle = run.outcome === 'cancelled' ? runLabels.cancelled(name) : runLabels.interrupted(name);
+  const runningTitle = run.paused === true ? runLabels.pausedTitle(name) : running;
   return (
     <div className={`banner ${stage === 'running' ? 'run' : 'warn'}`} role="status">
-      <span>{stage === 'running' ? going : stage === 'failed' ? failed : stopped}</span>
+      <span>{stage === 'running' ? runningTitle : stage === 'failed' ? failed : stoppedTitle}</span>
       <Button size="xs" variant="default" component="a" href={hashOf({ page: 'cluster', dir, step: 'deploy' })}>
-        {words.toRun}
+        {messages.toRun}
       </Button>
     </div>
   );
 }
 
-function Parts({ status }: { readonly status: ClusterStatus }) {
-  const words = useWords(statusWords);
+function StatusPanels({ status }: { readonly status: ClusterStatus }) {
+  const messages = useWords(statusWords);
   const language = useLanguage();
-  const { again, looking } = useLive();
+  const { again: refresh, looking: isLoading } = useLive();
   const { name, stage } = useCluster(({ summary }) => summary);
   // the draft may have a change that is not applied
   const endpoint = useCluster(({ record, draft }) =>
@@ -138,22 +138,22 @@ function Parts({ status }: { readonly status: ClusterStatus }) {
       : `${plain(draft.endpoint.address)}:${plain(draft.endpoint.port) || '6443'}`,
   );
   const { kind } = status.state;
-  const isOff = meaningOf(status) === 'shut-down';
-  const findings = !isOff && <Findings findings={status.health?.findings ?? []} />;
+  const isShutDown = meaningOf(status) === 'shut-down';
+  const findings = !isShutDown && <Findings findings={status.health?.findings ?? []} />;
   return (
     <>
       {!isHealthy(status) && findings}
       {kind !== 'absent' && <Gauges status={status} />}
       {isHealthy(status) && findings}
-      {!isOff && <Unreached problems={status.problems} again={again} looking={looking} />}
-      {!isOff && kind !== 'absent' && <ControlPlane status={status} />}
-      {!isOff && (
-        <Panel title={words.topology}>
+      {!isShutDown && <Unreached problems={status.problems} again={refresh} looking={isLoading} />}
+      {!isShutDown && kind !== 'absent' && <ControlPlane status={status} />}
+      {!isShutDown && (
+        <Panel title={messages.topology}>
           <Topology cluster={drawnStatus(status, endpoint)} />
         </Panel>
       )}
       <SkippedSteps steps={status.skipped} />
-      {isExpected(status) && stage !== 'running' && overviewPanels.map((OperationPanel, at) => <OperationPanel key={at} />)}
+      {isExpected(status) && stage !== 'running' && overviewPanels.map((OperationPanel, index) => <OperationPanel key={index} />)}
       {kind !== 'absent' && (
         <div className="buttons">
           {clusterOperations.map(

@@ -5,7 +5,7 @@ import { FlowButton } from './flow-button.tsx';
 
 /** Plans a paused upgrade again, from the versions that the nodes have now. */
 export function ResumeUpgrade({ variant }: { readonly variant: 'filled' | 'default' }) {
-  const words = useWords(consoleWords);
+  const messages = useWords(consoleWords);
   const condition = useCluster(({ summary }) => summary.condition);
   if (condition?.kind !== 'upgrade-paused') return null;
   return (
@@ -13,7 +13,7 @@ export function ResumeUpgrade({ variant }: { readonly variant: 'filled' | 'defau
       variant={variant}
       flow={() => ({ operation: 'upgrade', bundle: condition.bundle, services: condition.services, accepted: [] })}
     >
-      {words.resumeUpgrade}
+      {messages.resumeUpgrade}
     </FlowButton>
   );
 }

@@ -11,49 +11,53 @@ import { scanWords } from '../../locales/scan.ts';
 import { shared } from '../../locales/shared.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
 
-/** The most nodes that a row names. */
-const mostNamed = 3;
+/** A row lists at most this many nodes by name. */
+const maxListedHosts = 3;
 
-const isWeak = ({ protocol, old }: ScannedListener): boolean => protocol === undefined || old.length > 0;
+const isWeak = ({ protocol, old: outdated }: ScannedListener): boolean => protocol === undefined || outdated.length > 0;
 
 /** Compares the nodes with the benchmark, and lists what differs. */
 export function ScanPanel() {
-  const words = useWords(scanWords);
+  const messages = useWords(scanWords);
   const common = useWords(shared);
   const language = useLanguage();
   const store = useClusterStore();
-  const [found, setFound] = useState<Scanned | undefined>(undefined);
+  const [result, setResult] = useState<Scanned | undefined>(undefined);
   const scan = useAction(async (engine, signal) => {
-    setFound(undefined);
+    setResult(undefined);
     for await (const item of engine['status.scan']({ dir: store.getState().summary.dir }, signal))
       if (item.type === 'question') store.getState().ask(item.question);
-      else setFound(item);
+      else setResult(item);
   });
-  const weak = found?.listeners.filter(isWeak) ?? [];
-  const unreached = weak.filter(({ protocol }) => protocol === undefined).length;
+  const weak = result?.listeners.filter(isWeak) ?? [];
+  const unreachableCount = weak.filter(({ protocol }) => protocol === undefined).length;
   return (
     <>
       <Panel
-        title={words.title}
+        title={messages.title}
         aside={
           <Button size="xs" variant="default" loading={scan.busy} onClick={() => scan.run()}>
-            {words.scan}
+            {messages.scan}
           </Button>
         }
       >
-        <p className="quiet">{words.lead(benchmark)}</p>
-        {store.getState().summary.practice && <p className="quiet">{words.practice}</p>}
-        {found && (
+        <p className="quiet">{messages.lead(benchmark)}</p>
+        {store.getState().summary.practice && <p className="quiet">{messages.practice}</p>}
+        {result && (
           <p role="status">
-            {words.counts(found.recommended, found.all)}{' '}
-            {words.sound(found.listeners.length - unreached, found.listeners.length, weak.length - unreached)}
+            {messages.counts(result.recommended, result.all)}{' '}
+            {messages.listenerSummary(
+              result.listeners.length - unreachableCount,
+              result.listeners.length,
+              weak.length - unreachableCount,
+            )}
           </p>
         )}
-        <ProblemList problems={[...scan.problems, ...(found?.unreachable ?? [])]} />
+        <ProblemList problems={[...scan.problems, ...(result?.unreachable ?? [])]} />
       </Panel>
-      {found !== undefined && found.differing.length > 0 && (
-        <TablePanel title={words.differing} heads={words.heads} rows={found.differing}>
-          {({ id, subject, found: value, wanted, hosts }, index) => (
+      {result !== undefined && result.differing.length > 0 && (
+        <TablePanel title={messages.differing} heads={messages.headers} rows={result.differing}>
+          {({ id, subject, found: value, wanted: recommended, hosts }, index) => (
             <tr key={index}>
               <td className="number">{id}</td>
               <td className="long">
@@ -61,9 +65,9 @@ export function ScanPanel() {
                 <div className="quiet">{reasons[id]?.[language]}</div>
               </td>
               <td className="mono long">{value}</td>
-              <td className="mono long setting-value">{wantedWords(wanted, language)}</td>
+              <td className="mono long setting-value">{wantedWords(recommended, language)}</td>
               <td title={hosts.join(', ')}>
-                {hosts.length > mostNamed
+                {hosts.length > maxListedHosts
                   ? common.hosts(hosts.length)
                   : hosts.map((host) => (
                       <div key={host} className="mono whole">
@@ -76,14 +80,14 @@ export function ScanPanel() {
         </TablePanel>
       )}
       {weak.length > 0 && (
-        <TablePanel title={words.listeners} heads={words.listenerHeads} rows={weak}>
-          {({ host, component, port, old }) => (
+        <TablePanel title={messages.listeners} heads={messages.listenerHeaders} rows={weak}>
+          {({ host, component, port, old: outdated }) => (
             <tr key={`${host} ${port}`}>
               <td className="mono long">{host}</td>
               <td className="mono">
                 {component} {port}
               </td>
-              <td>{old.length === 0 ? words.notReached : words.accepts(old.join(', '))}</td>
+              <td>{outdated.length === 0 ? messages.notReached : messages.accepts(outdated.join(', '))}</td>
             </tr>
           )}
         </TablePanel>

@@ -12,22 +12,22 @@ import { useCluster } from '../../store/use-cluster.tsx';
 import { VaultPanel } from '../cluster/vault-panel.tsx';
 import { ScanPanel } from './scan-panel.tsx';
 
-/** The vault, and of a deployed cluster its hardening and the benchmark. */
+/** The security page: the vault and, for a deployed cluster, its hardening level and the CIS scan. */
 export function Security() {
   const title = useWords(consolePages.security.title);
-  const words = useWords(consoleWords);
-  const named = useWords(networkWords);
+  const messages = useWords(consoleWords);
+  const networkLabels = useWords(networkWords);
   const language = useLanguage();
-  const { dir, stands } = useCluster(({ summary }) => summary);
+  const { dir, stands: isDeployed } = useCluster(({ summary }) => summary);
   const hardening = hardeningOf(useCluster(({ record }) => record?.spec.hardening));
-  const [vault, again] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
+  const [vault, refetch] = useCall(dir, (engine, signal) => engine['vault.status']({ dir }, signal));
   return (
     <Screen title={title}>
-      <VaultPanel dir={dir} status={vault} again={again} />
-      {stands && (
+      <VaultPanel dir={dir} status={vault} again={refetch} />
+      {isDeployed && (
         <>
           <Panel
-            title={named.hardening}
+            title={networkLabels.hardening}
             aside={
               <Button
                 size="xs"
@@ -35,12 +35,12 @@ export function Security() {
                 component="a"
                 href={hashOf({ page: 'cluster', dir, step: 'network', field: 'hardening' })}
               >
-                {words.changeHardening}
+                {messages.changeHardening}
               </Button>
             }
           >
             <p>
-              <strong>{hardening?.name[language] ?? words.noHardening}</strong>{' '}
+              <strong>{hardening?.name[language] ?? messages.noHardening}</strong>{' '}
               <span className="quiet">{hardening?.about[language]}</span>
             </p>
           </Panel>

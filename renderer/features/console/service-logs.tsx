@@ -11,45 +11,45 @@ import { useClusterStore } from '../../store/use-cluster.tsx';
 
 /** The last lines of the logs of a node's services, read over SSH. */
 export function ServiceLogs({ node, isMaster }: { readonly node: string; readonly isMaster: boolean }) {
-  const words = useWords(consoleWords).nodes;
+  const messages = useWords(consoleWords).nodes;
   const store = useClusterStore();
   const [service, setService] = useState<ServiceLog>('kubelet');
-  const [round, setRound] = useState(0);
+  const [attempt, setAttempt] = useState(0);
   const [lines, setLines] = useState<readonly string[]>([]);
   const stream = useStream(
-    `${node} ${service} ${round}`,
+    `${node} ${service} ${attempt}`,
     (engine, signal) => engine['status.log']({ dir: store.getState().summary.dir, node, service }, signal),
     (item) => (item.type === 'question' ? store.getState().ask(item.question) : setLines(item.lines)),
   );
-  const view = useRef<HTMLPreElement>(null);
+  const logRef = useRef<HTMLPreElement>(null);
   useEffect(() => {
-    // not returned: newer browsers give a promise, which React would call
-    view.current?.scrollTo(0, view.current.scrollHeight);
+    // not returned: in newer browsers it returns a promise, which React would call as a cleanup function
+    logRef.current?.scrollTo(0, logRef.current.scrollHeight);
   }, [lines, stream.state]);
-  const again = () => setRound(round + 1);
+  const refetch = () => setAttempt(attempt + 1);
   return (
     <Panel
-      title={words.logs(logLines)}
+      title={messages.logs(logLines)}
       aside={
         <span className="buttons">
           <SegmentedControl
             size="xs"
-            aria-label={words.service}
+            aria-label={messages.service}
             value={service}
             onChange={setService}
             data={serviceLogs.filter((one) => isMaster || (one !== 'etcd' && one !== 'kube-apiserver'))}
           />
-          <Button size="xs" variant="default" onClick={again}>
-            {words.refresh}
+          <Button size="xs" variant="default" onClick={refetch}>
+            {messages.refresh}
           </Button>
         </span>
       }
     >
       {stream.state === 'open' && <Loading />}
-      {stream.state === 'failed' && <ProblemList problems={stream.problems} retry={again} />}
+      {stream.state === 'failed' && <ProblemList problems={stream.problems} retry={refetch} />}
       {stream.state === 'ended' && (
-        <pre className="listing service-log" ref={view} tabIndex={0} role="log" aria-label={service}>
-          {lines.length === 0 ? words.noLines : lines.join('\n')}
+        <pre className="listing service-log" ref={logRef} tabIndex={0} role="log" aria-label={service}>
+          {lines.length === 0 ? messages.noLines : lines.join('\n')}
         </pre>
       )}
     </Panel>

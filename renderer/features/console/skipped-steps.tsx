@@ -7,14 +7,14 @@ import { statusWords } from '../../locales/status.ts';
 
 /** The skipped steps of the deployment, with their consequences. */
 export function SkippedSteps({ steps }: { readonly steps: readonly string[] }) {
-  const words = useWords(statusWords);
+  const messages = useWords(statusWords);
   const language = useLanguage();
   if (steps.length === 0) return null;
   return (
     <TablePanel
-      title={words.skipped}
+      title={messages.skipped}
       aside={<span className="chip warn number">{steps.length}</span>}
-      heads={[words.step, words.host, words.cost]}
+      heads={[messages.step, messages.host, messages.cost]}
       rows={steps}
     >
       {(step) => {

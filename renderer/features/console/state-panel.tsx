@@ -17,94 +17,98 @@ import { hasPending } from '../../store/pending.ts';
 import { type Advice, adviceFor } from '../../../shared/cluster/advice.ts';
 import { ToDo } from './to-do.tsx';
 
-/** The health of the cluster, what to do, when it was seen, and a button to check again. */
-export function StatePanel({ look }: { readonly look: Look }) {
-  const words = useWords(statusWords);
-  const { seen, looking, again, cancel } = look;
+/** The cluster's health, the recommended actions, the time of the last check, and a refresh button. */
+export function StatePanel({ look: live }: { readonly look: Look }) {
+  const messages = useWords(statusWords);
+  const { seen: snapshot, looking: isLoading, again: refresh, cancel } = live;
   return (
     <Panel
-      title={words.state}
+      title={messages.state}
       aside={
         <span className="buttons">
-          {looking && seen !== undefined && (
+          {isLoading && snapshot !== undefined && (
             <span className="quiet" role="status">
-              {words.looking}
+              {messages.loading}
             </span>
           )}
           {/* one button, so that it keeps the focus */}
-          <Button size="xs" variant="default" onClick={looking ? cancel : again}>
-            {looking ? words.cancel : words.look}
+          <Button size="xs" variant="default" onClick={isLoading ? cancel : refresh}>
+            {isLoading ? messages.cancel : messages.refresh}
           </Button>
         </span>
       }
     >
-      {seen !== undefined ? (
-        <SeenState seen={seen} look={look} />
-      ) : looking ? (
-        <Loading what={words.looking} />
+      {snapshot !== undefined ? (
+        <ObservedState seen={snapshot} look={live} />
+      ) : isLoading ? (
+        <Loading what={messages.loading} />
       ) : (
-        <Blank title={words.notLooked} lead={words.notLookedLead} />
+        <Blank title={messages.notChecked} lead={messages.notCheckedLead} />
       )}
     </Panel>
   );
 }
 
 /** Advice that resolves no fault. */
-const routine: readonly Advice['kind'][] = ['uncordon', 'back-up', 'upgrade'];
+const routineAdvice: readonly Advice['kind'][] = ['uncordon', 'back-up', 'upgrade'];
 
-function SeenState({ seen: { status, came }, look }: { readonly seen: Seen; readonly look: Look }) {
-  const words = useWords(statusWords);
+function ObservedState({ seen: { status, came: receivedAt }, look: live }: { readonly seen: Seen; readonly look: Look }) {
+  const messages = useWords(statusWords);
   const language = useLanguage();
   const meaning = meaningOf(status);
-  const [means, next] = words.says[meaning];
+  const [explanation, nextAction] = messages.says[meaning];
   const { health } = status;
-  const { word, tone } = headline(status, language);
+  const { word: label, tone } = headline(status, language);
   const now = useNow(true);
   const running = useCluster(({ summary }) => summary.stage === 'running');
   const dir = useCluster(({ summary }) => summary.dir);
   const isPending = useCluster(hasPending);
-  const failed = look.problems.length > 0;
-  const old = isOutdated(look, now);
-  const advice = old || running ? [] : adviceFor(status);
-  // in these states the advice is all that there is to say
+  const hasFailed = live.problems.length > 0;
+  const isStale = isOutdated(live, now);
+  const advice = isStale || running ? [] : adviceFor(status);
+  // in these states the advice replaces the generic hint
   const isExplained =
-    advice.some(({ kind }) => meaning === 'standing' || !routine.includes(kind)) &&
+    advice.some(({ kind }) => meaning === 'standing' || !routineAdvice.includes(kind)) &&
     (isToldByVerdict(status) || ['shut-down', 'upgrade-paused', 'replacement-unfinished'].includes(meaning));
   const hasFaults = health !== undefined && faultsIn(health).length > 0;
   const suggested =
-    hasFaults && isToldByVerdict(status) ? words.resolve : meaning === 'standing' && isPending ? words.applyFirst : next;
+    hasFaults && isToldByVerdict(status)
+      ? messages.resolve
+      : meaning === 'standing' && isPending
+        ? messages.applyFirst
+        : nextAction;
   return (
     <div className="seen-state">
       <div className="said">
-        {/* what could not be seen again is no longer told as good */}
-        <strong className={`chip ${old && tone === 'ok' ? '' : tone}`} role="status">
-          {word}
+        {/* a stale status is not shown in green */}
+        <strong className={`chip ${isStale && tone === 'ok' ? '' : tone}`} role="status">
+          {label}
         </strong>
         <span className="quiet">
-          {words.seen(`${day(status.at, language)} ${clock(status.at, language)}`, ago(now - came, language))}
+          {messages.checkedAt(`${day(status.at, language)} ${clock(status.at, language)}`, ago(now - receivedAt, language))}
         </span>
       </div>
-      {old && <p className="old">{failed ? words.lastSeen : words.stale}</p>}
+      {isStale && <p className="old">{hasFailed ? messages.lastSeen : messages.stale}</p>}
       <dl>
         {!isToldByVerdict(status) && (
           <>
-            <dt>{words.means}</dt>
+            <dt>{messages.meaning}</dt>
             <dd>
-              {means} {status.condition?.kind === 'shut-down' && words.shutDownAt(moment(status.condition.at, language))}
+              {explanation} {status.condition?.kind === 'shut-down' && messages.shutDownAt(moment(status.condition.at, language))}
             </dd>
           </>
         )}
         {meaning !== 'shut-down' && (
           <>
             {health && <HealthAnswers health={health} status={status} />}
-            <Why status={status} />
+            <StateDetails status={status} />
           </>
         )}
-        <dt>{words.next}</dt>
+        <dt>{messages.next}</dt>
         <dd>
-          {!isExplained && (failed ? words.firstMend : running ? words.awaitRun : suggested)}{' '}
-          {!old && !running && ['absent', 'begun', 'founded'].includes(meaning) && (
-            <a href={hashOf({ page: 'cluster', dir, step: 'deploy' })}>{words.toDeploy}</a>
+          {!isExplained && (hasFailed ? messages.fixFirst : running ? messages.awaitRun : suggested)}{' '}
+          {!isStale && !running && ['absent', 'begun', 'founded'].includes(meaning) && (
+            <a href={hashOf({ page: 'cluster', dir, step: 'deploy' })}>{messages.toDeploy}</a>
           )}
           {advice.length > 0 && <ToDo advice={advice} />}
         </dd>
@@ -113,26 +117,26 @@ function SeenState({ seen: { status, came }, look }: { readonly seen: Seen; read
   );
 }
 
-/** The output of hosts that explains the state, where the findings only name it. */
-function Why({ status: { state, health } }: { readonly status: ClusterStatus }) {
-  const words = useWords(statusWords);
+/** The host output that explains the cluster's state, if the findings do not. */
+function StateDetails({ status: { state, health } }: { readonly status: ClusterStatus }) {
+  const messages = useWords(statusWords);
   const isDiagnosed = health?.findings.every(({ problem }) => problem.code !== 'health.cluster-state') === true;
   const lines = 'said' in state && !isDiagnosed ? state.said : [];
-  const { shown, filter, more } = useLongList(lines);
+  const { shown: visibleRows, filter, more: showMore } = useLongList(lines);
   if (lines.length === 0) return null;
   return (
     <>
-      <dt>{words.details}</dt>
+      <dt>{messages.details}</dt>
       <dd>
         {filter}
         <ul>
-          {shown.map((line, index) => (
+          {visibleRows.map((line, index) => (
             <li key={index} className="long">
               {line}
             </li>
           ))}
         </ul>
-        {more}
+        {showMore}
       </dd>
     </>
   );

@@ -12,17 +12,17 @@ import { useLive } from '../../store/use-look.ts';
 import { FlowButton } from './flow-button.tsx';
 import { ResumeUpgrade } from './resume-upgrade.tsx';
 
-/** What needs doing, each with its button. The first is the page's main action. */
+/** The recommended actions, each with its button. The first is the page's primary action. */
 export function ToDo({ advice }: { readonly advice: readonly Advice[] }) {
-  const words = useWords(consoleWords).advice;
+  const messages = useWords(consoleWords).advice;
   const language = useLanguage();
   return (
     <ul className="to-do">
-      {advice.map((one, index) => (
-        <li key={one.kind}>
-          <span>{words[one.kind](listed(one.nodes, language))}</span>
+      {advice.map((item, index) => (
+        <li key={item.kind}>
+          <span>{messages[item.kind](listed(item.nodes, language))}</span>
           <span className="buttons">
-            <Remedy advice={one} variant={index === 0 ? 'filled' : 'default'} />
+            <Remedy advice={item} variant={index === 0 ? 'filled' : 'default'} />
           </span>
         </li>
       ))}
@@ -37,11 +37,11 @@ function Remedy({
   readonly advice: Advice;
   readonly variant: 'filled' | 'default';
 }): ReactNode {
-  const words = useWords(consoleWords);
+  const messages = useWords(consoleWords);
   const { replace } = useWords(operationWords);
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
-  const { again } = useLive();
+  const { again: refresh } = useLive();
   const [node = ''] = nodes;
   const link = (text: string, to: Pick<Extract<Route, { page: 'cluster' }>, 'step' | 'node'>) => (
     <Button size="xs" variant={variant} component="a" href={hashOf({ page: 'cluster', dir, ...to })}>
@@ -53,24 +53,24 @@ function Remedy({
       {text}
     </FlowButton>
   );
-  const inspect = link(words.inspect, { step: 'node-status', ...(nodes.length === 1 && { node }) });
+  const inspect = link(messages.inspect, { step: 'node-status', ...(nodes.length === 1 && { node }) });
   const remedies: Readonly<Record<Advice['kind'], ReactNode>> = {
     start: button(offerOf('start', language), () => ({ operation: 'start' })),
-    'finish-replacement': link(words.next.confirm, { step: 'confirm' }),
+    'finish-replacement': link(messages.next.confirm, { step: 'confirm' }),
     'resume-upgrade': <ResumeUpgrade variant={variant} />,
-    renew: button(words.renew, () => ({ operation: 'renew', goesOn: false })),
-    defragment: button(offerOf('defrag', language), (ordered) => ({ operation: 'defrag', ordered })),
-    repair: button(words.repair, () => ({ operation: 'repair' })),
+    renew: button(messages.renew, () => ({ operation: 'renew', goesOn: false })),
+    defragment: button(offerOf('defrag', language), (requestedAt) => ({ operation: 'defrag', ordered: requestedAt })),
+    repair: button(messages.repair, () => ({ operation: 'repair' })),
     replace: nodes.length > 1 ? inspect : button(replace, () => ({ operation: 'replace', node })),
     inspect: (
       <>
-        <PracticeRepair node={node} repaired={again} />
+        <PracticeRepair node={node} repaired={refresh} />
         {inspect}
       </>
     ),
-    uncordon: button(words.nodes.uncordon, () => ({ operation: 'node-maintenance', action: 'uncordon', nodes: [...nodes] })),
+    uncordon: button(messages.nodes.uncordon, () => ({ operation: 'node-maintenance', action: 'uncordon', nodes: [...nodes] })),
     'back-up': button(offerOf('back-up', language), (name) => ({ operation: 'back-up', name })),
-    upgrade: link(words.toUpgrade, { step: 'upgrade' }),
+    upgrade: link(messages.toUpgrade, { step: 'upgrade' }),
   };
   return remedies[kind];
 }

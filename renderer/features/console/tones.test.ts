@@ -10,7 +10,7 @@ import { nodeRows } from './node-rows.ts';
 import { headline, isExpected } from './tones.ts';
 
 const health: HealthReport = { verdict: 'healthy', works: 'yes', masters: [], tolerates: 0, reboots: [], findings: [] };
-const well: ClusterStatus = {
+const healthyStatus: ClusterStatus = {
   health,
   at: 0,
   state: { kind: 'standing' },
@@ -25,48 +25,54 @@ const well: ClusterStatus = {
   etcdDisks: [],
 };
 const kinds = clusterState.options.map((option) => option.shape.kind.value);
-const inState = (state: ClusterState) => ({ ...well, state });
+const inState = (state: ClusterState) => ({ ...healthyStatus, state });
 
 test('every state has a name, an explanation and a suggested action, in both languages', () => {
   expect(kinds).toHaveLength(8);
   for (const language of ['en', 'zh'] as const) {
     for (const kind of [...kinds, 'founded', 'unhealthy']) expect(stateWords[language][kind]).toBeTruthy();
-    for (const says of Object.values(statusWords[language].says)) expect(says.every((text) => text.length > 3)).toBe(true);
+    for (const texts of Object.values(statusWords[language].says)) expect(texts.every((text) => text.length > 3)).toBe(true);
   }
 });
 
 test('only the verdict healthy is green', () => {
   const verdicts = ['healthy', 'at-risk', 'unknown', 'failing'] as const;
-  expect(verdicts.map((verdict) => headline({ ...well, health: { ...health, verdict } }, 'en'))).toEqual([
+  expect(verdicts.map((verdict) => headline({ ...healthyStatus, health: { ...health, verdict } }, 'en'))).toEqual([
     { word: 'healthy', tone: 'ok' },
     { word: 'at risk', tone: 'warn' },
     { word: 'unknown', tone: 'warn' },
     { word: 'unhealthy', tone: 'bad' },
   ]);
-  expect(headline({ ...well, health: undefined }, 'en').tone).toBe('warn');
+  expect(headline({ ...healthyStatus, health: undefined }, 'en').tone).toBe('warn');
 });
 
-test('a cluster that does not answer is unavailable only if that was observed', () => {
-  const silent = inState({ kind: 'silent', said: [] });
-  expect(headline({ ...silent, health: { ...health, verdict: 'failing' } }, 'en')).toEqual({ word: 'unavailable', tone: 'bad' });
-  expect(headline({ ...silent, health: { ...health, verdict: 'unknown' } }, 'en')).toEqual({ word: 'unknown', tone: 'warn' });
+test('an unresponsive cluster is shown as unavailable only if the health check saw it fail', () => {
+  const unresponsive = inState({ kind: 'silent', said: [] });
+  expect(headline({ ...unresponsive, health: { ...health, verdict: 'failing' } }, 'en')).toEqual({
+    word: 'unavailable',
+    tone: 'bad',
+  });
+  expect(headline({ ...unresponsive, health: { ...health, verdict: 'unknown' } }, 'en')).toEqual({
+    word: 'unknown',
+    tone: 'warn',
+  });
 });
 
-const having = (severity: HealthFinding['severity'], found: HealthFinding['problem']): ClusterStatus => ({
-  ...well,
-  health: { ...health, findings: [{ question: 'works', severity, problem: { ...found, host: 'm1' } }] },
+const withFinding = (severity: HealthFinding['severity'], findingProblem: HealthFinding['problem']): ClusterStatus => ({
+  ...healthyStatus,
+  health: { ...health, findings: [{ question: 'works', severity, problem: { ...findingProblem, host: 'm1' } }] },
 });
 
-test('a Ready node with a full disk is marked in the table and in the drawing', () => {
-  const status = having('critical', problem('health.disk-low', { path: '/', free: 0, size: 80e9 }));
+test('a Ready node with a full disk is flagged in the table and in the topology diagram', () => {
+  const status = withFinding('critical', problem('health.disk-low', { path: '/', free: 0, size: 80e9 }));
   expect(nodeRows(status)).toMatchObject([{ state: 'ready', faults: { severity: 'critical', count: 1 } }]);
   expect(drawnStatus(status, '').nodes).toMatchObject([{ state: 'bad' }]);
 });
 
-test.each(['login', 'host-key'] as const)('a Ready node is not lost because of its %s', (reason) => {
+test.each(['login', 'host-key'] as const)('a Ready node does not count as lost when SSH fails because of its %s', (reason) => {
   const hosts = [{ name: 'm1', address: '10.0.0.11', reached: false, belongs: 'unknown' as const }];
   const state: ClusterState = { kind: 'degraded', away: [{ host: 'm1', how: 'unreached' }] };
-  const status = { ...having('unknown', problem('health.login-refused', { reason })), hosts, state };
+  const status = { ...withFinding('unknown', problem('health.login-refused', { reason })), hosts, state };
   expect(nodeRows(status)).toMatchObject([{ state: 'ready', isLost: false, faults: { severity: 'unknown' } }]);
 });
 
@@ -75,7 +81,7 @@ test('an unfinished deployment that may have left data is distinguished from one
   expect(meaningOf(inState({ kind: 'begun', founded: true }))).toBe('founded');
 });
 
-test('missing answers are errors only for a finished cluster', () => {
+test('unresponsive components are errors only in a fully deployed cluster', () => {
   const states: readonly ClusterState[] = [
     { kind: 'absent' },
     { kind: 'begun', founded: true },
@@ -85,9 +91,9 @@ test('missing answers are errors only for a finished cluster', () => {
   expect(states.map((state) => isExpected(inState(state)))).toEqual([false, false, true, true]);
 });
 
-test('the drawing calls no host good or bad before the cluster is finished', () => {
-  const drawn = (status: ClusterStatus) => drawnStatus(status, '').nodes.map(({ state }) => state);
-  expect(drawn(well)).toEqual(['good']);
-  expect(drawn({ ...well, etcd: [{ host: 'm1', state: 'unknown' }] })).toEqual(['bad']);
-  expect(drawn(inState({ kind: 'begun', founded: false }))).toEqual(['planned']);
+test('the topology diagram shows hosts as planned until the deployment has finished', () => {
+  const nodeStates = (status: ClusterStatus) => drawnStatus(status, '').nodes.map(({ state }) => state);
+  expect(nodeStates(healthyStatus)).toEqual(['good']);
+  expect(nodeStates({ ...healthyStatus, etcd: [{ host: 'm1', state: 'unknown' }] })).toEqual(['bad']);
+  expect(nodeStates(inState({ kind: 'begun', founded: false }))).toEqual(['planned']);
 });

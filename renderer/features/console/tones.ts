@@ -32,14 +32,14 @@ export const severityTones: Readonly<Record<HealthFinding['severity'], '' | 'war
   advice: '',
 };
 
-/** Whether the state says nothing beyond the verdict. A cluster that nobody could ask is not known to be unavailable. */
+/** Whether the health verdict fully describes the state. A cluster that could not be queried is not known to be unavailable. */
 export function isToldByVerdict(status: ClusterStatus): boolean {
   const meaning = meaningOf(status);
   if (status.health === undefined) return false;
   return ['standing', 'unhealthy', 'degraded'].includes(meaning) || (meaning === 'silent' && status.health.verdict === 'unknown');
 }
 
-/** The cluster in a word and a colour. Green is only for the verdict `healthy`. */
+/** Returns the label and colour of the cluster's status. Only the verdict `healthy` is green. */
 export function headline(status: ClusterStatus, language: Language): { readonly word: string; readonly tone: Tone } {
   const meaning = meaningOf(status);
   const { verdict } = status.health ?? {};
@@ -48,6 +48,6 @@ export function headline(status: ClusterStatus, language: Language): { readonly 
   return { word: stateWords[language][meaning] ?? meaning, tone };
 }
 
-/** Whether a missing answer is an error. It is not before the cluster is finished, nor after a shutdown. */
+/** Whether the components should be responding: not before the deployment has finished, nor after a shutdown. */
 export const isExpected = (status: ClusterStatus): boolean =>
   !['absent', 'begun', 'founded', 'shut-down'].includes(meaningOf(status));

@@ -7,20 +7,20 @@ import { useWords } from '../../locales/language.tsx';
 import { statusWords } from '../../locales/status.ts';
 import { isOutdated, useLive } from '../../store/use-look.ts';
 
-/** Content that needs the cluster's status; before that a loading message, or why there is none. */
+/** Renders content that needs the cluster's status, or else a loading indicator or the error. */
 export function WithStatus({ children }: { readonly children: (status: ClusterStatus) => ReactNode }) {
-  const words = useWords(statusWords);
-  const { seen, problems, again } = useLive();
+  const messages = useWords(statusWords);
+  const { seen: snapshot, problems, again: refresh } = useLive();
   return (
     <>
-      <ProblemList problems={problems} retry={again} />
-      {seen === undefined ? problems.length === 0 && <Loading what={words.looking} /> : <Outdated />}
-      {seen !== undefined && children(seen.status)}
+      <ProblemList problems={problems} retry={refresh} />
+      {snapshot === undefined ? problems.length === 0 && <Loading what={messages.loading} /> : <Outdated />}
+      {snapshot !== undefined && children(snapshot.status)}
     </>
   );
 }
 
 function Outdated() {
-  const words = useWords(statusWords);
-  return isOutdated(useLive(), useNow(true)) && <p className="banner warn">{words.lastSeen}</p>;
+  const messages = useWords(statusWords);
+  return isOutdated(useLive(), useNow(true)) && <p className="banner warn">{messages.lastSeen}</p>;
 }

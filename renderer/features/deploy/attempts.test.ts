@@ -16,10 +16,10 @@ const runs = [
 ];
 
 test.each([
-  ['failed and interrupted ones before it count', 'c', 'cba'],
-  ['one that succeeded does not', 'd', 'd'],
-  ['nor one of another operation', 'f', 'f'],
-  ['an unknown run has none', 'x', ''],
-])('the attempts of a run: %s', (_, id, ids) => {
+  ['include earlier failed and interrupted runs', 'c', 'cba'],
+  ['exclude an earlier successful run', 'd', 'd'],
+  ['exclude a run of another operation', 'f', 'f'],
+  ['are empty for an unknown run', 'x', ''],
+])('the attempts of a run %s', (_, id, ids) => {
   expect(attemptsUpTo(runs, id).map((one) => one.id)).toEqual(ids.split(''));
 });

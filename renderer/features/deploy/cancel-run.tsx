@@ -5,27 +5,27 @@ import { useWords } from '../../locales/language.tsx';
 
 /** Cancels a run after explaining the consequences. */
 export function CancelRun({ cancel }: { readonly cancel: () => void }) {
-  const words = useWords(deploy);
-  const [asking, ask] = useState(false);
+  const messages = useWords(deploy);
+  const [isConfirming, setConfirming] = useState(false);
   return (
     <>
-      <Button variant="subtle" color="red" onClick={() => ask(true)}>
-        {words.cancel}
+      <Button variant="subtle" color="red" onClick={() => setConfirming(true)}>
+        {messages.cancel}
       </Button>
-      <Modal opened={asking} onClose={() => ask(false)} title={words.cancelTitle} withCloseButton={false}>
-        <p>{words.cancelLead}</p>
+      <Modal opened={isConfirming} onClose={() => setConfirming(false)} title={messages.cancelTitle} withCloseButton={false}>
+        <p>{messages.cancelLead}</p>
         <div className="dialog-actions">
           <Button
             variant="default"
             onClick={() => {
-              ask(false);
+              setConfirming(false);
               cancel();
             }}
           >
-            {words.cancel}
+            {messages.cancel}
           </Button>
-          <Button data-autofocus onClick={() => ask(false)}>
-            {words.keep}
+          <Button data-autofocus onClick={() => setConfirming(false)}>
+            {messages.keepRunning}
           </Button>
         </div>
       </Modal>

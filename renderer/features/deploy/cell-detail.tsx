@@ -4,10 +4,8 @@ import { wordsOf } from '../../../shared/operations/step-kinds.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import { tone } from './step-tone.ts';
-import type { Selected } from './selected.ts';
-import { StepDoing } from './step-activity.tsx';
-import { useReadable, type RunStore } from './use-run.ts';
+import { tone, StepDoing } from './step-activity.tsx';
+import { useReadable, type Selected, type RunStore } from './use-run.ts';
 
 /** A line about the cell under the pointer or with the focus: its running step, or the last one that did something. */
 export function CellDetail({
@@ -19,7 +17,7 @@ export function CellDetail({
   readonly cell: Selected | undefined;
   readonly now: number;
 }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const language = useLanguage();
   const state = useReadable(store);
   if (cell === undefined) return <div className="cell-detail" id="cell-detail" />;
@@ -31,13 +29,13 @@ export function CellDetail({
     <div className="cell-detail" id="cell-detail">
       <span>
         <strong className="mono">{cell.host}</strong> · <strong>{phaseWords[cell.phase][language]}</strong>
-        {steps.length > 1 && <span className="quiet"> · {words.stepsOf(done, steps.length)}</span>}
+        {steps.length > 1 && <span className="quiet"> · {messages.stepsOf(done, steps.length)}</span>}
       </span>
       {step !== undefined && (
         <span>
-          <span className={`chip ${tone[step.status]}`}>{words.status[step.status]}</span> {wordsOf(step.title, language)}
+          <span className={`chip ${tone[step.status]}`}>{messages.status[step.status]}</span> {wordsOf(step.title, language)}
           {step.startedAt !== undefined && <span className="quiet number"> · {span(elapsed(step, now), language)}</span>}
-          {active.length > 1 && <span className="quiet"> · {words.andMore(active.length - 1)}</span>}
+          {active.length > 1 && <span className="quiet"> · {messages.andMore(active.length - 1)}</span>}
         </span>
       )}
       {step?.status === 'running' && <StepDoing step={step} speed={state.speed} now={now} />}

@@ -10,11 +10,9 @@ import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';
-import type { Selected } from './selected.ts';
-import { tone } from './step-tone.ts';
-import { StepDoing } from './step-activity.tsx';
+import { useReadable, type Selected, type RunStore } from './use-run.ts';
+import { tone, StepDoing } from './step-activity.tsx';
 import { StepLog } from './step-log.tsx';
-import { useReadable, type RunStore } from './use-run.ts';
 
 /** The details of a cell: the steps of a phase on a host, and the output of the selected one. */
 export function CellPanel({
@@ -29,25 +27,25 @@ export function CellPanel({
   readonly store: RunStore;
   readonly cell: Selected;
   readonly now: number;
-  /** Whether to scroll to it: it was asked for, and may be below the edge of the window. */
+  /** Whether to scroll the panel into view: the user selected it, and it may be below the viewport. */
   readonly reveal: boolean;
   readonly close: () => void;
 }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const common = useWords(shared);
   const language = useLanguage();
   const state = useReadable(store);
   const steps = stepsOf(state, cell.phase, cell.host);
-  const [chosen, setChosen] = useState<string | undefined>(undefined);
+  const [selectedId, setSelectedId] = useState<string | undefined>(undefined);
   const [maximised, setMaximised] = useState(false);
-  const shown = steps.find(({ id }) => id === chosen) ?? telling(steps);
-  const frame = useRef<HTMLElement>(null);
+  const selectedStep = steps.find(({ id }) => id === selectedId) ?? defaultStep(steps);
+  const panelRef = useRef<HTMLElement>(null);
   useEffect(() => {
-    if (reveal) frame.current?.scrollIntoView({ block: 'nearest' });
+    if (reveal) panelRef.current?.scrollIntoView({ block: 'nearest' });
   }, [reveal]);
   return (
     <section
-      ref={frame}
+      ref={panelRef}
       className={maximised ? 'panel cell-panel maximised' : 'panel cell-panel'}
       aria-label={`${cell.host} ${phaseWords[cell.phase][language]}`}
     >
@@ -57,7 +55,7 @@ export function CellPanel({
         </h2>
         <span className="buttons">
           <Button size="compact-xs" variant="subtle" onClick={() => setMaximised(!maximised)}>
-            {maximised ? words.restore : words.maximise}
+            {maximised ? messages.restore : messages.maximise}
           </Button>
           <CloseButton aria-label={common.close} onClick={close} />
         </span>
@@ -66,21 +64,21 @@ export function CellPanel({
         <ul className="steps">
           {steps.map((step) => (
             <li key={step.id}>
-              <button type="button" aria-pressed={step.id === shown?.id} onClick={() => setChosen(step.id)}>
+              <button type="button" aria-pressed={step.id === selectedStep?.id} onClick={() => setSelectedId(step.id)}>
                 <span>{wordsOf(step.title, language)}</span>
-                <span className={`chip ${tone[step.status]}`}>{words.status[step.status]}</span>
+                <span className={`chip ${tone[step.status]}`}>{messages.status[step.status]}</span>
                 <span className="number quiet">{step.startedAt === undefined ? '' : span(elapsed(step, now), language)}</span>
                 {step.status === 'running' && <StepDoing step={step} speed={state.speed} now={now} />}
               </button>
             </li>
           ))}
         </ul>
-        {shown !== undefined && (
+        {selectedStep !== undefined && (
           <StepLog
-            key={shown.id}
-            which={{ dir, run: state.run, step: shown.id }}
-            live={shown.status === 'running'}
-            telling={shown.problems.flatMap(saidWhy)}
+            key={selectedStep.id}
+            which={{ dir, run: state.run, step: selectedStep.id }}
+            live={selectedStep.status === 'running'}
+            telling={selectedStep.problems.flatMap(findCauseLines)}
           />
         )}
       </div>
@@ -89,11 +87,11 @@ export function CellPanel({
 }
 
 /** The lines with known causes in a problem's evidence. */
-const saidWhy = (problem: Problem): string[] =>
+const findCauseLines = (problem: Problem): string[] =>
   causesOf(problem).flatMap(({ line }) => (problem.evidence?.includes(line) === true ? [line] : []));
 
-/** The most interesting step: one that failed or is running, or the last one that changed something. */
-const telling = (steps: readonly StepState[]): StepState | undefined =>
+/** The step to show by default: a failed or running one, or else the last one that started. */
+const defaultStep = (steps: readonly StepState[]): StepState | undefined =>
   steps.find(({ status }) => status === 'failed') ??
   steps.find(({ status }) => status === 'running') ??
   steps.findLast(({ status }) => status !== 'waiting') ??

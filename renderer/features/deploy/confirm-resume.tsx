@@ -4,22 +4,22 @@ import { useWords } from '../../locales/language.tsx';
 import { operationWords } from '../../locales/operations.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 
-/** Asks for the cluster's name again, before a reset or a restore goes on that was cancelled or is old. */
+/** Prompts for the cluster's name again before resuming a reset or restore that was cancelled or is old. */
 export function ConfirmResume({ busy, resume }: { readonly busy: boolean; readonly resume: (name: string) => void }) {
-  const words = useWords(operationWords);
+  const messages = useWords(operationWords);
   const { name } = useCluster(({ summary }) => summary);
-  const [typed, setTyped] = useState('');
+  const [confirmation, setConfirmation] = useState('');
   return (
     <div className="dialog-actions">
       <TextInput
         className="whole-line"
-        label={words.sure(name)}
-        placeholder={words.typeName}
-        value={typed}
-        onChange={(event) => setTyped(event.currentTarget.value)}
+        label={messages.confirmByClusterName(name)}
+        placeholder={messages.typeName}
+        value={confirmation}
+        onChange={(event) => setConfirmation(event.currentTarget.value)}
       />
-      <Button color="red" disabled={typed.trim() !== name} loading={busy} onClick={() => resume(name)}>
-        {words.resume}
+      <Button color="red" disabled={confirmation.trim() !== name} loading={busy} onClick={() => resume(name)}>
+        {messages.resume}
       </Button>
     </div>
   );

@@ -10,15 +10,15 @@ import { Run } from './run.tsx';
 
 /** The latest run, whether it was started here, in another window, or before a reload. */
 export function Deploy() {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const titles = useWords(shell).steps;
   const { dir, run } = useCluster((state) => state.summary);
   if (run !== undefined) return <Run key={run.id} dir={dir} run={run.id} />;
   return (
     <Screen title={titles.deploy}>
-      <Blank title={words.noRun} lead={words.noRunLead}>
+      <Blank title={messages.noRun} lead={messages.noRunLead}>
         <Button component="a" href={hashOf({ page: 'cluster', dir, step: 'confirm' })}>
-          {words.toConfirm}
+          {messages.toConfirm}
         </Button>
       </Blank>
     </Screen>

@@ -6,7 +6,7 @@ import { hostStates } from './host-states.ts';
 
 const step = (id: string, host: string): StepSummary => ({ id, phase: 'workers', title: 'join', host });
 const steps = [step('a', 'w1'), step('b', 'w1'), step('c', 'w2'), step('d', 'w3'), step('e', 'w4')];
-const ended = (id: string, outcome: 'changed' | 'failed'): RunEvent[] => [
+const stepEvents = (id: string, outcome: 'changed' | 'failed'): RunEvent[] => [
   { at: 1, type: 'step-started', step: id },
   { at: 2, type: 'step-finished', step: id, outcome, problems: [] },
 ];
@@ -14,10 +14,10 @@ const ended = (id: string, outcome: 'changed' | 'failed'): RunEvent[] => [
 test('a host is good when all its steps are done, and bad as soon as one failed', () => {
   const events: readonly RunEvent[] = [
     { at: 0, type: 'run-started', run: 'r', cluster: 'c', steps },
-    ...ended('a', 'changed'),
-    ...ended('c', 'failed'),
+    ...stepEvents('a', 'changed'),
+    ...stepEvents('c', 'failed'),
     { at: 3, type: 'step-started', step: 'd' },
-    ...ended('e', 'changed'),
+    ...stepEvents('e', 'changed'),
   ];
   expect(Object.fromEntries(hostStates(events.reduce(reduce, initialRunState)))).toEqual({
     w1: 'planned',

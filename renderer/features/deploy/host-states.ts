@@ -2,7 +2,7 @@ import type { RunState, StepStatus } from '../../../shared/operations/run/state.
 import type { DrawnState } from '../../../shared/reports/topology/cluster.ts';
 
 const rank: readonly DrawnState[] = ['bad', 'busy', 'planned', 'good'];
-const stateOf: Readonly<Record<StepStatus, DrawnState>> = {
+const stateByStatus: Readonly<Record<StepStatus, DrawnState>> = {
   failed: 'bad',
   running: 'busy',
   waiting: 'planned',
@@ -12,12 +12,12 @@ const stateOf: Readonly<Record<StepStatus, DrawnState>> = {
   changed: 'good',
 };
 
-/** How far a run is on each host: bad if a step failed, good when all are done. */
+/** Returns each host's state in a run: bad if a step failed, good when all are done. */
 export function hostStates({ steps }: Pick<RunState, 'steps'>): ReadonlyMap<string, DrawnState> {
   const states = new Map<string, DrawnState>();
   for (const { host, status } of steps) {
-    const [before, now] = [states.get(host) ?? 'good', stateOf[status]];
-    states.set(host, rank.indexOf(now) < rank.indexOf(before) ? now : before);
+    const [previous, current] = [states.get(host) ?? 'good', stateByStatus[status]];
+    states.set(host, rank.indexOf(current) < rank.indexOf(previous) ? current : previous);
   }
   return states;
 }

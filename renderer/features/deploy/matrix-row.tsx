@@ -6,7 +6,7 @@ import { deploy } from '../../locales/deploy.ts';
 import { span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 
-const signs: Readonly<Record<StepStatus, string>> = {
+const icons: Readonly<Record<StepStatus, string>> = {
   waiting: '',
   running: '●',
   satisfied: '✓',
@@ -27,7 +27,7 @@ export interface MatrixRowProps {
   /** The column that the Tab key reaches, if it is in this row. */
   readonly current: number | undefined;
   readonly chosen: Phase | undefined;
-  /** The present time, if a cell is running. */
+  /** The current time, if a cell is running. */
   readonly now: number | undefined;
 }
 
@@ -45,8 +45,8 @@ const isSame = (a: MatrixRowProps, b: MatrixRowProps): boolean =>
 
 /** The cells of one host. A row is only rendered again if one of its cells has changed, and the matrix handles its events. */
 export const MatrixRow = memo(function MatrixRow(row: MatrixRowProps) {
-  const { host, index, top, columns, phases, cells, current, chosen, now } = row;
-  const words = useWords(deploy);
+  const { host, index, top, columns, phases, cells, current: tabStopColumn, chosen: selectedPhase, now } = row;
+  const messages = useWords(deploy);
   const language = useLanguage();
   return (
     <div
@@ -60,15 +60,15 @@ export const MatrixRow = memo(function MatrixRow(row: MatrixRowProps) {
       </span>
       {phases.map((phase, column) => {
         const counts = cells[column]?.counts;
-        const total = counts === undefined ? 0 : totalOf(counts);
-        const tab = column === current ? 0 : -1;
-        const at = `${index},${column}`;
+        const total = counts === undefined ? 0 : countSteps(counts);
+        const tabIndex = column === tabStopColumn ? 0 : -1;
+        const position = `${index},${column}`;
         if (counts === undefined || total === 0)
-          return <span key={phase} role="gridcell" className="cell none" data-at={at} tabIndex={tab} aria-label="–" />;
+          return <span key={phase} role="gridcell" className="cell none" data-at={position} tabIndex={tabIndex} aria-label="–" />;
         const status = statusOf(counts);
         const done = counts.satisfied + counts.changed;
         const started = cells[column]?.startedAt;
-        const said =
+        const caption =
           counts.running > 0 && now !== undefined && started !== undefined
             ? span(now - started, language)
             : (status === 'running' || status === 'failed') && total > 1
@@ -79,12 +79,12 @@ export const MatrixRow = memo(function MatrixRow(row: MatrixRowProps) {
             key={phase}
             role="gridcell"
             className={`cell ${status}`}
-            data-at={at}
-            tabIndex={tab}
-            aria-selected={phase === chosen}
-            aria-label={`${words.cell(host, phaseWords[phase][language], words.status[status], done, total)} ${said}`}
+            data-at={position}
+            tabIndex={tabIndex}
+            aria-selected={phase === selectedPhase}
+            aria-label={`${messages.cell(host, phaseWords[phase][language], messages.status[status], done, total)} ${caption}`}
           >
-            {signs[status]} {said}
+            {icons[status]} {caption}
           </span>
         );
       })}
@@ -92,5 +92,5 @@ export const MatrixRow = memo(function MatrixRow(row: MatrixRowProps) {
   );
 }, isSame);
 
-const totalOf = (of: Cell['counts']): number =>
-  of.waiting + of.running + of.satisfied + of.changed + of.skipped + of.failed + of.cancelled;
+const countSteps = (counts: Cell['counts']): number =>
+  counts.waiting + counts.running + counts.satisfied + counts.changed + counts.skipped + counts.failed + counts.cancelled;

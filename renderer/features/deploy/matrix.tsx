@@ -5,11 +5,10 @@ import { cellAt } from '../../../shared/operations/run/selectors.ts';
 import { phaseWords } from '../../../shared/plan/phases.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
-import type { Selected } from './selected.ts';
+import type { Selected, RunStore } from './use-run.ts';
 import { CellDetail } from './cell-detail.tsx';
 import { MatrixRow } from './matrix-row.tsx';
 import { useRows } from './use-rows.ts';
-import type { RunStore } from './use-run.ts';
 
 const rowHeight = 28;
 const headHeight = 30;
@@ -18,7 +17,7 @@ const scrollbar = 18;
 const nameWidth = 116;
 const cellWidth = 46;
 
-interface Place {
+interface Position {
   readonly row: number;
   readonly column: number;
 }
@@ -40,49 +39,52 @@ export const Matrix = memo(function Matrix({
   readonly selected: Selected | undefined;
   readonly select: (cell: Selected) => void;
 }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const language = useLanguage();
   const scroller = useRef<HTMLDivElement>(null);
-  const [moved, setFocus] = useState<Place | undefined>(undefined);
-  const [pointed, setPointed] = useState<Place | undefined>(undefined);
+  const [movedTo, setFocus] = useState<Position | undefined>(undefined);
+  const [hovered, setHovered] = useState<Position | undefined>(undefined);
   const state = useStore(store);
-  const { phases, hosts: all } = state;
+  const { phases, hosts } = state;
   // The index of a row's host in the run.
-  const shown = useMemo(
-    () => all.map((_, index) => index).filter((index) => filter === '' || all[index]?.includes(filter)),
-    [all, filter],
+  const hostIndexes = useMemo(
+    () => hosts.map((_, index) => index).filter((index) => filter === '' || hosts[index]?.includes(filter)),
+    [hosts, filter],
   );
   // Until the operator moves, the selected cell is described; a failed cell is selected automatically.
-  const place = moved ?? placeIn(selected);
-  // a filter may have taken the row away
-  const focus = { ...place, row: Math.max(0, Math.min(place.row, shown.length - 1)) };
-  const { rows, look } = useRows(scroller, rowHeight);
-  const at = (place: Place | undefined): Selected | undefined => {
-    const host = place && all[shown[place.row] ?? -1];
-    const phase = place && phases[place.column];
+  const position = movedTo ?? findPosition(selected);
+  // the filter may have hidden the row
+  const focus = { ...position, row: Math.max(0, Math.min(position.row, hostIndexes.length - 1)) };
+  const { rows, look: updateRows } = useRows(scroller, rowHeight);
+  const cellAtPosition = (position: Position | undefined): Selected | undefined => {
+    const host = position && hosts[hostIndexes[position.row] ?? -1];
+    const phase = position && phases[position.column];
     return host === undefined || phase === undefined ? undefined : { host, phase };
   };
 
-  function placeIn(cell: Selected | undefined): Place {
-    const row = cell === undefined ? -1 : shown.findIndex((index) => all[index] === cell.host);
+  function findPosition(cell: Selected | undefined): Position {
+    const row = cell === undefined ? -1 : hostIndexes.findIndex((index) => hosts[index] === cell.host);
     return cell === undefined || row < 0 ? { row: 0, column: 0 } : { row, column: phases.indexOf(cell.phase) };
   }
 
   const move = (row: number, column: number) => {
-    const to = { row: Math.min(Math.max(0, row), shown.length - 1), column: Math.min(Math.max(0, column), phases.length - 1) };
+    const to = {
+      row: Math.min(Math.max(0, row), hostIndexes.length - 1),
+      column: Math.min(Math.max(0, column), phases.length - 1),
+    };
     const element = scroller.current;
     if (element === null) return;
     const top = to.row * rowHeight;
-    const seen = element.clientHeight - headHeight - rowHeight;
+    const visibleHeight = element.clientHeight - headHeight - rowHeight;
     if (top < element.scrollTop) element.scrollTop = top;
-    else if (top > element.scrollTop + seen) element.scrollTop = top - seen;
+    else if (top > element.scrollTop + visibleHeight) element.scrollTop = top - visibleHeight;
     flushSync(() => {
       setFocus(to);
-      look();
+      updateRows();
     });
     element.querySelector<HTMLElement>(`[data-at="${to.row},${to.column}"]`)?.focus();
   };
-  const keys = (event: KeyboardEvent) => {
+  const handleKeyDown = (event: KeyboardEvent) => {
     const { row, column } = focus;
     const page = Math.max(1, Math.floor((scroller.current?.clientHeight ?? 0) / rowHeight) - 2);
     const to: Readonly<Record<string, readonly [number, number]>> = {
@@ -96,7 +98,7 @@ export const Matrix = memo(function Matrix({
       End: [row, phases.length - 1],
     };
     const target = to[event.key];
-    const cell = event.key === 'Enter' || event.key === ' ' ? at(placeOf(event)) : undefined;
+    const cell = event.key === 'Enter' || event.key === ' ' ? cellAtPosition(eventPosition(event)) : undefined;
     if (target === undefined && cell === undefined) return;
     event.preventDefault();
     if (target !== undefined) move(...target);
@@ -104,16 +106,16 @@ export const Matrix = memo(function Matrix({
   };
   const columns = `${nameWidth}px repeat(${phases.length}, minmax(${cellWidth}px, 1fr))`;
   const minWidth = nameWidth + phases.length * cellWidth;
-  const height = headHeight + shown.length * rowHeight + scrollbar;
-  const last = Math.min(shown.length, rows.from + rows.count);
+  const height = headHeight + hostIndexes.length * rowHeight + scrollbar;
+  const last = Math.min(hostIndexes.length, rows.from + rows.count);
   // Elements of rows that leave the visible area are used again for new rows.
-  const keyOf = (index: number) => index % Math.max(1, rows.count);
+  const recycledKey = (index: number) => index % Math.max(1, rows.count);
   useLayoutEffect(() => {
     const active = document.activeElement;
-    const held = active instanceof HTMLElement ? active.dataset['at'] : undefined;
-    if (held === undefined || !scroller.current?.contains(active)) return;
+    const focusedPosition = active instanceof HTMLElement ? active.dataset['at'] : undefined;
+    if (focusedPosition === undefined || !scroller.current?.contains(active)) return;
     // A reused element may now show another row, so keys continue from the cell that had the focus.
-    if (held !== `${focus.row},${focus.column}`) scroller.current.focus({ preventScroll: true });
+    if (focusedPosition !== `${focus.row},${focus.column}`) scroller.current.focus({ preventScroll: true });
   }, [rows, focus]);
 
   return (
@@ -123,25 +125,25 @@ export const Matrix = memo(function Matrix({
         ref={scroller}
         role="grid"
         style={{ maxHeight: height, flexBasis: height }}
-        aria-label={words.matrix}
-        aria-rowcount={shown.length + 1}
+        aria-label={messages.matrix}
+        aria-rowcount={hostIndexes.length + 1}
         aria-describedby="cell-detail"
         tabIndex={-1}
-        onKeyDown={keys}
+        onKeyDown={handleKeyDown}
         onClick={(event) => {
-          const cell = at(placeOf(event));
+          const cell = cellAtPosition(eventPosition(event));
           if (cell !== undefined && hasSteps(event)) select(cell);
         }}
         onFocus={(event) => {
-          const place = placeOf(event);
-          if (place !== undefined) setFocus(place);
+          const position = eventPosition(event);
+          if (position !== undefined) setFocus(position);
         }}
-        onPointerOver={(event) => setPointed(placeOf(event))}
-        onPointerLeave={() => setPointed(undefined)}
+        onPointerOver={(event) => setHovered(eventPosition(event))}
+        onPointerLeave={() => setHovered(undefined)}
       >
         <div className="row head" role="row" style={{ gridTemplateColumns: columns, minWidth }}>
           <span role="columnheader" className="name">
-            {words.hosts}
+            {messages.hosts}
           </span>
           {phases.map((phase) => (
             <span key={phase} role="columnheader" title={phaseWords[phase][language]} aria-label={phaseWords[phase][language]}>
@@ -151,14 +153,14 @@ export const Matrix = memo(function Matrix({
             </span>
           ))}
         </div>
-        <div className="rows" role="presentation" style={{ height: shown.length * rowHeight, minWidth }}>
-          {shown.slice(rows.from, last).map((host, offset) => {
+        <div className="rows" role="presentation" style={{ height: hostIndexes.length * rowHeight, minWidth }}>
+          {hostIndexes.slice(rows.from, last).map((host, offset) => {
             const index = rows.from + offset;
             const cells = phases.map((_, column) => cellAt(state, column, host));
-            const name = all[host] ?? '';
+            const name = hosts[host] ?? '';
             return (
               <MatrixRow
-                key={keyOf(index)}
+                key={recycledKey(index)}
                 host={name}
                 index={index}
                 top={index * rowHeight}
@@ -173,12 +175,12 @@ export const Matrix = memo(function Matrix({
           })}
         </div>
       </div>
-      <CellDetail store={store} cell={at(pointed ?? focus)} now={now} />
+      <CellDetail store={store} cell={cellAtPosition(hovered ?? focus)} now={now} />
     </div>
   );
 });
 
-const placeOf = ({ target }: SyntheticEvent): Place | undefined => {
+const eventPosition = ({ target }: SyntheticEvent): Position | undefined => {
   const [row, column] = (target instanceof HTMLElement ? (target.dataset['at'] ?? '') : '').split(',');
   return row === undefined || column === undefined ? undefined : { row: Number(row), column: Number(column) };
 };

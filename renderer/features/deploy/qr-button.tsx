@@ -8,17 +8,17 @@ const QrDialog = lazy(() => import('./qr-dialog.tsx').then((part) => ({ default:
 
 /** Shows a failure as a QR code, for sites that no file may leave. */
 export function QrButton({ problem }: { readonly problem: Problem }) {
-  const words = useWords(deploy);
-  const [opened, open] = useState(false);
+  const messages = useWords(deploy);
+  const [opened, setOpened] = useState(false);
   const button = useRef<HTMLButtonElement>(null);
   const close = () => {
-    open(false);
+    setOpened(false);
     button.current?.focus();
   };
   return (
     <>
-      <Button ref={button} size="xs" variant="default" onClick={() => open(true)}>
-        {words.qr}
+      <Button ref={button} size="xs" variant="default" onClick={() => setOpened(true)}>
+        {messages.qr}
       </Button>
       <Suspense>{opened && <QrDialog problem={problem} close={close} />}</Suspense>
     </>

@@ -8,15 +8,15 @@ import { qrText } from './qr-text.ts';
 
 /** A failure as a QR code, with the text that is in it. */
 export function QrDialog({ problem, close }: { readonly problem: Problem; readonly close: () => void }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const label = useWords(shared).close;
   const text = qrText(problem, useLanguage());
   const picture = renderSVG(text, { ecc: 'M', border: 4 });
   return (
-    <Modal opened onClose={close} title={words.qrTitle} size="lg" closeButtonProps={{ 'aria-label': label }}>
+    <Modal opened onClose={close} title={messages.qrTitle} size="lg" closeButtonProps={{ 'aria-label': label }}>
       <div className="stack qr">
-        <img alt={words.qrTitle} src={`data:image/svg+xml,${encodeURIComponent(picture)}`} />
-        <p className="quiet">{words.qrLead}</p>
+        <img alt={messages.qrTitle} src={`data:image/svg+xml,${encodeURIComponent(picture)}`} />
+        <p className="quiet">{messages.qrLead}</p>
         <code>{text}</code>
       </div>
     </Modal>

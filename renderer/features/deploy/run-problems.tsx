@@ -16,12 +16,12 @@ import { QrButton } from './qr-button.tsx';
 import { SkipStep } from './skip-step.tsx';
 import type { RunStore } from './use-run.ts';
 
-/** The number of cards that are shown at first. */
-const most = 3;
+/** The number of cards shown initially. */
+const initialCards = 3;
 
 /**
- * The problems of a run, one card for all hosts with the same. If the run can be continued, the first card has that button, or leads to *Confirm* where
- * settings were changed since; a step that may be skipped has its own button.
+ * The problems of a run, with one card for the same problem on several hosts. If the run can be resumed, the first card has the
+ * resume button, or links to *Confirm* if the settings have changed since. A skippable step gets a skip button.
  */
 export function RunProblems({
   store,
@@ -38,22 +38,22 @@ export function RunProblems({
   readonly resuming: boolean;
   /** The page where changed settings are confirmed; undefined if they are still those of the run. */
   readonly review: Route | undefined;
-  /** The choice of time limits, shown where longer ones may help. */
+  /** The timeout selector, shown if longer timeouts may help. */
   readonly limits: ReactNode;
 }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   // a full disk fails every step on its host, and one cause may fail a step on every host
-  const ofHosts = same(problems, (one) => (one.code === 'resource.disk-full' ? [one.host, one.code] : one)).map(
+  const perHost = same(problems, (one) => (one.code === 'resource.disk-full' ? [one.host, one.code] : one)).map(
     ([first]) => first,
   );
-  const different = same(ofHosts, (one) => ({ ...one, host: undefined }));
-  const { shown, filter, more } = useLongList(different, { first: most });
+  const groups = same(perHost, (one) => ({ ...one, host: undefined }));
+  const { shown: visibleRows, filter, more: showMore } = useLongList(groups, { first: initialCards });
   return (
-    <section className="problems run-problems" aria-label={words.problems} role="alert">
+    <section className="problems run-problems" aria-label={messages.problems} role="alert">
       {filter}
-      {shown.map((alike, index) => {
-        const [problem] = alike;
-        const hosts = [...new Set(alike.flatMap(({ host }) => host ?? []))];
+      {visibleRows.map((group, index) => {
+        const [problem] = group;
+        const hosts = [...new Set(group.flatMap(({ host }) => host ?? []))];
         const step = stepOfProblem(store.getState(), problem);
         return (
           <ProblemCard key={`${index} ${problem.code} ${problem.host ?? ''}`} problem={problem} hosts={hosts}>
@@ -62,11 +62,11 @@ export function RunProblems({
                 {index === 0 &&
                   (review === undefined ? (
                     <Button size="xs" loading={resuming} onClick={() => resume([])}>
-                      {words.resume}
+                      {messages.resume}
                     </Button>
                   ) : (
                     <Button size="xs" component="a" href={hashOf(review)}>
-                      {words.review}
+                      {messages.review}
                     </Button>
                   ))}
                 {index === 0 && review === undefined && problems.some(mayBeSlowness) && limits}
@@ -81,7 +81,7 @@ export function RunProblems({
           </ProblemCard>
         );
       })}
-      {more}
+      {showMore}
     </section>
   );
 }

@@ -7,12 +7,12 @@ import { type NamedRun, nextPage, resultOf } from '../operations/run-display.ts'
 
 /** The link to the page that follows a successful run. */
 export function NextStep({ run }: { readonly run: NamedRun }) {
-  const words = useWords(consoleWords).next;
+  const messages = useWords(consoleWords).next;
   const dir = useCluster(({ summary }) => summary.dir);
   const next = nextPage(run);
   return (
     <Button component="a" href={hashOf({ page: 'cluster', dir, step: next === 'overview' ? undefined : next })}>
-      {words[next]}
+      {messages[next]}
     </Button>
   );
 }

@@ -1,5 +1,5 @@
-import { Progress } from '@mantine/core';
-import { useEffect, useMemo } from 'react';
+import { Progress, Button } from '@mantine/core';
+import { useEffect, useMemo, useState } from 'react';
 import { counts, elapsed } from '../../../shared/operations/run/selectors.ts';
 import { timeLeft } from '../../../shared/operations/time-left.ts';
 import { useCall } from '../../api/use-call.ts';
@@ -9,7 +9,6 @@ import { number, span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
 import { attemptsUpTo } from './attempts.ts';
-import { NotifyMe } from './notify-me.tsx';
 import { useReadable, type RunStore } from './use-run.ts';
 
 /** The progress of a run, its duration and the estimated remaining time, which is updated once a second. */
@@ -17,8 +16,8 @@ export function RunSummary({
   store,
   title,
   now,
-  over,
-  goesOn,
+  over: isOver,
+  goesOn: isTicking,
 }: {
   readonly store: RunStore;
   /** The state of the run in a word, announced to screen readers after every tenth step. */
@@ -28,37 +27,37 @@ export function RunSummary({
   /** Whether the run is neither finished nor paused, so that its time advances. */
   readonly goesOn: boolean;
 }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const language = useLanguage();
   const state = useReadable(store);
   const { done, skipped, total } = counts(state);
-  const took = elapsed(state, goesOn ? Math.max(now, state.at) : state.at);
-  const left = useMemo(() => (goesOn ? timeLeft(store.getState(), now) : undefined), [store, goesOn, now]);
+  const elapsedMs = elapsed(state, isTicking ? Math.max(now, state.at) : state.at);
+  const remainingMs = useMemo(() => (isTicking ? timeLeft(store.getState(), now) : undefined), [store, isTicking, now]);
   const name = useCluster(({ summary }) => summary.name);
   const failed = state.counts.failed > 0;
   useEffect(() => {
-    if (!over) showRunInTab(name, done + skipped, total, failed);
-  }, [over, name, done, skipped, total, failed]);
-  useEffect(() => () => showInTab(undefined), [over]);
+    if (!isOver) showRunInTab(name, done + skipped, total, failed);
+  }, [isOver, name, done, skipped, total, failed]);
+  useEffect(() => () => showInTab(undefined), [isOver]);
   return (
     <div className="run-summary">
       <Progress.Root size="md">
         <Progress.Section
           color={failed ? 'var(--bad)' : 'sea'}
           value={((done + skipped) / total) * 100}
-          aria-label={words.steps(String(done), String(total))}
+          aria-label={messages.steps(String(done), String(total))}
         />
       </Progress.Root>
       <div className="number">
-        <strong>{words.steps(number(done, language), number(total, language))}</strong>
-        {skipped > 0 && <span className="chip warn">{words.skipped(skipped)}</span>}
-        <span className="quiet">{(over ? words.took : words.elapsed)(span(took, language))}</span>
-        {over && <SinceFirstAttempt run={state.run} endedAt={state.at} />}
-        {left !== undefined && <span className="quiet">{words.left(Math.ceil(left / 60_000))}</span>}
-        {!over && <NotifyMe />}
+        <strong>{messages.steps(number(done, language), number(total, language))}</strong>
+        {skipped > 0 && <span className="chip warn">{messages.skipped(skipped)}</span>}
+        <span className="quiet">{(isOver ? messages.took : messages.elapsed)(span(elapsedMs, language))}</span>
+        {isOver && <SinceFirstAttempt run={state.run} endedAt={state.at} />}
+        {remainingMs !== undefined && <span className="quiet">{messages.left(Math.ceil(remainingMs / 60_000))}</span>}
+        {!isOver && <NotifyMe />}
       </div>
       <span className="unseen" role="status">
-        {title} {words.steps(number(over ? done : Math.floor(done / 10) * 10, language), number(total, language))}
+        {title} {messages.steps(number(isOver ? done : Math.floor(done / 10) * 10, language), number(total, language))}
       </span>
     </div>
   );
@@ -66,11 +65,31 @@ export function RunSummary({
 
 /** The whole time of a run that has continued others; nothing for a first attempt. */
 function SinceFirstAttempt({ run, endedAt }: { readonly run: string | undefined; readonly endedAt: number }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const language = useLanguage();
   const dir = useCluster(({ summary }) => summary.dir);
   const [runs] = useCall(`${dir} ${run ?? ''}`, (engine, signal) => engine['runs.list']({ dir }, signal));
   const attempts = runs.state === 'answered' ? attemptsUpTo(runs.answer, run) : [];
   const first = attempts.slice(1).at(-1);
-  return first && <span className="quiet">{words.sinceFirst(span(endedAt - first.startedAt, language), attempts.length)}</span>;
+  return (
+    first && <span className="quiet">{messages.sinceFirst(span(endedAt - first.startedAt, language), attempts.length)}</span>
+  );
+}
+
+/** Requests permission for a desktop notification when a run ends. Browsers prompt only after a click, and only once. */
+function NotifyMe() {
+  const messages = useWords(deploy);
+  const [permission, setPermission] = useState(() => ('Notification' in window ? Notification.permission : 'denied'));
+  if (permission !== 'default') return null;
+  return (
+    <Button
+      size="compact-xs"
+      variant="default"
+      onClick={() => {
+        Notification.requestPermission().then(setPermission, () => setPermission('denied'));
+      }}
+    >
+      {messages.notifyMe}
+    </Button>
+  );
 }

@@ -2,12 +2,11 @@ import { running } from '../../../shared/operations/run/selectors.ts';
 import { Panel } from '../../components/panel.tsx';
 import { deploy } from '../../locales/deploy.ts';
 import { useWords } from '../../locales/language.tsx';
-import type { Selected } from './selected.ts';
+import { useReadable, type Selected, type RunStore } from './use-run.ts';
 import { StepActivity } from './step-activity.tsx';
-import { useReadable, type RunStore } from './use-run.ts';
 
-/** The largest number of running steps in the list. */
-const shownSteps = 40;
+/** The maximum number of running steps in the list. */
+const maxVisibleSteps = 40;
 
 /** The running steps, the longest first. */
 export function RunningNow({
@@ -19,13 +18,13 @@ export function RunningNow({
   readonly now: number;
   readonly select: (cell: Selected) => void;
 }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const state = useReadable(store);
   const steps = running(state);
   return (
-    <Panel title={words.runningNow} aside={<span className="chip run number">{steps.length}</span>} flush>
+    <Panel title={messages.runningNow} aside={<span className="chip run number">{steps.length}</span>} flush>
       <ul className="activities">
-        {steps.slice(0, shownSteps).map((step) => (
+        {steps.slice(0, maxVisibleSteps).map((step) => (
           <StepActivity
             key={step.id}
             step={step}
@@ -34,8 +33,8 @@ export function RunningNow({
             open={() => select({ host: step.host, phase: step.phase })}
           />
         ))}
-        {steps.length === 0 && <li className="blank">{words.nothingRuns}</li>}
-        {steps.length > shownSteps && <li className="blank">{words.more(steps.length - shownSteps)}</li>}
+        {steps.length === 0 && <li className="blank">{messages.nothingRuns}</li>}
+        {steps.length > maxVisibleSteps && <li className="blank">{messages.more(steps.length - maxVisibleSteps)}</li>}
       </ul>
     </Panel>
   );

@@ -13,7 +13,7 @@ import { shared } from '../../locales/shared.ts';
  */
 export function SkipStep({
   step,
-  alike,
+  alike: similarSteps,
   skip,
   busy,
 }: {
@@ -23,49 +23,49 @@ export function SkipStep({
   readonly skip: (steps: readonly string[]) => void;
   readonly busy: boolean;
 }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const common = useWords(shared);
   const language = useLanguage();
-  const [asking, ask] = useState(false);
-  const [all, setAll] = useState(false);
-  const cost = step.skippable ? skipCost(step.title, language) : undefined;
-  if (cost === undefined) return null;
+  const [isConfirming, setConfirming] = useState(false);
+  const [skipAll, setSkipAll] = useState(false);
+  const consequence = step.skippable ? skipCost(step.title, language) : undefined;
+  if (consequence === undefined) return null;
   return (
     <>
-      <Button size="xs" variant="default" onClick={() => ask(true)}>
-        {words.skip}
+      <Button size="xs" variant="default" onClick={() => setConfirming(true)}>
+        {messages.skip}
       </Button>
       <Modal
-        opened={asking}
-        onClose={() => ask(false)}
-        title={words.skipTitle(wordsOf(step.title, language), all ? common.hosts(alike.length) : step.host)}
+        opened={isConfirming}
+        onClose={() => setConfirming(false)}
+        title={messages.skipTitle(wordsOf(step.title, language), skipAll ? common.hosts(similarSteps.length) : step.host)}
         withCloseButton={false}
       >
         <div className="stack">
           <p>
-            <strong>{cost}</strong>
+            <strong>{consequence}</strong>
           </p>
-          <p className="quiet">{words.skipLead}</p>
-          {alike.length > 1 && (
+          <p className="quiet">{messages.skipLead}</p>
+          {similarSteps.length > 1 && (
             <Checkbox
-              label={words.skipAll(alike.length)}
-              checked={all}
-              onChange={({ currentTarget: { checked } }) => setAll(checked)}
+              label={messages.skipAll(similarSteps.length)}
+              checked={skipAll}
+              onChange={({ currentTarget: { checked } }) => setSkipAll(checked)}
             />
           )}
         </div>
         <div className="dialog-actions">
-          <Button variant="default" data-autofocus onClick={() => ask(false)}>
+          <Button variant="default" data-autofocus onClick={() => setConfirming(false)}>
             {common.cancel}
           </Button>
           <Button
             loading={busy}
             onClick={() => {
-              ask(false);
-              skip((all ? alike : [step]).map(({ id }) => id));
+              setConfirming(false);
+              skip((skipAll ? similarSteps : [step]).map(({ id }) => id));
             }}
           >
-            {words.doSkip}
+            {messages.doSkip}
           </Button>
         </div>
       </Modal>

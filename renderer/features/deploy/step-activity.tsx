@@ -1,17 +1,16 @@
 import { resourceWords } from '../../../shared/plan/resources/words.ts';
-import type { StepState } from '../../../shared/operations/run/state.ts';
-import { wordsOf } from '../../../shared/operations/step-kinds.ts';
-import { usualMsOf } from '../../../shared/operations/step-kinds.ts';
+import type { StepState, StepStatus } from '../../../shared/operations/run/state.ts';
+import { wordsOf, usualMsOf } from '../../../shared/operations/step-kinds.ts';
 import { waitingWords } from '../../../shared/operations/run/waiting.ts';
 import { elapsed } from '../../../shared/operations/run/selectors.ts';
 import { deploy } from '../../locales/deploy.ts';
 import { bytes, span } from '../../locales/format.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 
-/** After this time without an event a step is marked. */
-const silentMs = 30_000;
+/** A step is marked as stalled after this time without an event. */
+const stalledAfterMs = 30_000;
 /** A step is marked as slow after this multiple of its usual time, and not before this many ms. */
-const long = { times: 3, ms: 20_000 };
+const slowThreshold = { times: 3, ms: 20_000 };
 
 /** A running step: what it does, and how long it has been doing it. */
 export function StepActivity({
@@ -49,37 +48,39 @@ export function StepDoing({
   readonly speed: number;
   readonly now: number;
 }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const language = useLanguage();
-  const { progress, waitingFor, changing, lastOutput, since, heardAt } = step;
-  const typical = usualMsOf(step.title);
-  const usual = typical === undefined ? undefined : typical / speed;
-  const took = elapsed(step, now);
-  const silent = heardAt === undefined ? 0 : now - heardAt;
-  const what =
+  const { progress, waitingFor, changing, lastOutput, since, heardAt: lastEventAt } = step;
+  const typicalMs = usualMsOf(step.title);
+  const expectedMs = typicalMs === undefined ? undefined : typicalMs / speed;
+  const elapsedMs = elapsed(step, now);
+  const idleMs = lastEventAt === undefined ? 0 : now - lastEventAt;
+  const activity =
     waitingFor !== undefined
-      ? words.waitsFor(waitingWords(waitingFor, language))
+      ? messages.waitsFor(waitingWords(waitingFor, language))
       : progress !== undefined && progress.sent < progress.total
-        ? words.sent(bytes(progress.sent, language), bytes(progress.total, language))
+        ? messages.sent(bytes(progress.sent, language), bytes(progress.total, language))
         : changing !== undefined
-          ? `${changing.startsWith('command ') ? words.executing : words.changing} ${resourceWords(changing, language)}`
+          ? `${changing.startsWith('command ') ? messages.executing : messages.changing} ${resourceWords(changing, language)}`
           : '';
   return (
     <span className="at">
       <span>
-        {what}
-        {what !== '' && since !== undefined && ` · ${span(now - since, language)}`}
+        {activity}
+        {activity !== '' && since !== undefined && ` · ${span(now - since, language)}`}
       </span>
-      {usual !== undefined && (
-        <span className={took > Math.max(usual * long.times, long.ms) ? 'late' : ''}>
-          {took > Math.max(usual * long.times, long.ms)
-            ? words.longer(span(usual, language))
-            : words.usually(span(Math.max(usual, 1000), language))}
+      {expectedMs !== undefined && (
+        <span className={elapsedMs > Math.max(expectedMs * slowThreshold.times, slowThreshold.ms) ? 'late' : ''}>
+          {elapsedMs > Math.max(expectedMs * slowThreshold.times, slowThreshold.ms)
+            ? messages.slowerThanUsual(span(expectedMs, language))
+            : messages.usually(span(Math.max(expectedMs, 1000), language))}
         </span>
       )}
-      {silent >= silentMs ? (
+      {idleMs >= stalledAfterMs ? (
         <span className="line" title={lastOutput}>
-          {lastOutput === undefined ? words.silentWithout(span(silent, language)) : words.silent(span(silent, language))}{' '}
+          {lastOutput === undefined
+            ? messages.stalledWithoutOutput(span(idleMs, language))
+            : messages.stalled(span(idleMs, language))}{' '}
           {lastOutput !== undefined && <code>{lastOutput}</code>}
         </span>
       ) : (
@@ -92,3 +93,14 @@ export function StepDoing({
     </span>
   );
 }
+
+/** The colour for a step's status. */
+export const tone: Readonly<Record<StepStatus, string>> = {
+  waiting: '',
+  running: 'run',
+  satisfied: 'ok',
+  changed: 'ok',
+  skipped: 'warn',
+  failed: 'bad',
+  cancelled: 'warn',
+};

@@ -14,12 +14,12 @@ import type { Problem } from '../../../shared/problems/problem.ts';
 
 type Line = Output<'runs.log'>['lines'][number];
 const pageLines = 500;
-/** The number of pages of output that are kept. */
-const mostPages = 40;
+/** The maximum number of log pages in the cache. */
+const maxPages = 40;
 const refreshMs = 700;
 const lineHeight = 18;
 
-interface Which {
+interface LogSource {
   readonly dir: string;
   readonly run: string;
   readonly step: string;
@@ -30,24 +30,24 @@ interface Which {
  * runs.
  */
 export function StepLog({
-  which,
+  which: source,
   live,
-  telling,
+  telling: causeLines,
 }: {
-  readonly which: Which;
+  readonly which: LogSource;
   readonly live: boolean;
   /** The lines with known causes, the most likely first. They are highlighted, and the view starts at the first one. */
   readonly telling: readonly string[];
 }) {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   const common = useWords(shared);
   const language = useLanguage();
   const scroller = useRef<HTMLDivElement>(null);
-  const { total, lineAt, want, problems } = useLog(which, live);
+  const { total, lineAt, loadLines, problems } = useLog(source, live);
   const [following, setFollowing] = useState(true);
   const [query, setQuery] = useState('');
-  const [found, setFound] = useState<
-    { readonly matches: readonly number[]; readonly whole: boolean; readonly at: number } | undefined
+  const [searchResult, setSearchResult] = useState<
+    { readonly matches: readonly number[]; readonly isComplete: boolean; readonly position: number } | undefined
   >(undefined);
   const rows = useVirtualizer({
     count: total,
@@ -55,50 +55,51 @@ export function StepLog({
     estimateSize: () => lineHeight,
     overscan: 20,
   });
-  const shown = rows.getVirtualItems();
-  useEffect(() => want(shown.map(({ index }) => index)));
-  const current = found?.matches[found.at];
-  // Lines wrap, so their places change as they are loaded and with the window. A match stays in view until the reader scrolls away from it.
-  const [left, setLeft] = useState<typeof found>(undefined);
-  const leave = () => setLeft(found);
-  const aim = following ? total - 1 : left === found ? -1 : (current ?? -1);
+  const virtualRows = rows.getVirtualItems();
+  useEffect(() => loadLines(virtualRows.map(({ index }) => index)));
+  const currentMatch = searchResult?.matches[searchResult.position];
+  // Lines wrap, so their positions change as they load and when the window is resized. A match stays in view until the user
+  // scrolls away.
+  const [scrolledAwayFrom, setScrolledAwayFrom] = useState<typeof searchResult>(undefined);
+  const releaseMatch = () => setScrolledAwayFrom(searchResult);
+  const scrollTarget = following ? total - 1 : scrolledAwayFrom === searchResult ? -1 : (currentMatch ?? -1);
   const height = rows.getTotalSize();
   useEffect(() => {
-    if (aim >= 0) rows.scrollToIndex(aim, { align: following ? 'end' : 'center' });
-  }, [aim, height, following, rows]);
+    if (scrollTarget >= 0) rows.scrollToIndex(scrollTarget, { align: following ? 'end' : 'center' });
+  }, [scrollTarget, height, following, rows]);
 
   const search = useAction(async (engine, signal, text: string) => {
     const matches: number[] = [];
-    for await (const { from, lines } of pages(engine, which, signal)) {
+    for await (const { from, lines } of readAllPages(engine, source, signal)) {
       lines.forEach(({ line }, index) => {
         if (line.toLowerCase().includes(text.toLowerCase())) matches.push(from + index);
       });
-      setFound({ matches: [...matches], whole: false, at: 0 });
+      setSearchResult({ matches: [...matches], isComplete: false, position: 0 });
       if (matches.length >= 10_000) break;
     }
-    setFound({ matches, whole: true, at: 0 });
+    setSearchResult({ matches, isComplete: true, position: 0 });
     if (matches.length > 0) setFollowing(false);
   });
   const copy = useAction(async (engine, signal) => {
     const texts: string[] = [];
-    for await (const { lines } of pages(engine, which, signal)) texts.push(...lines.map(({ line }) => line));
+    for await (const { lines } of readAllPages(engine, source, signal)) texts.push(...lines.map(({ line }) => line));
     await navigator.clipboard.writeText(texts.join('\n'));
   });
-  const next = () => {
-    if (found === undefined || found.matches.length === 0) return;
-    const at = (found.at + 1) % found.matches.length;
-    setFound({ ...found, at });
+  const goToNextMatch = () => {
+    if (searchResult === undefined || searchResult.matches.length === 0) return;
+    const position = (searchResult.position + 1) % searchResult.matches.length;
+    setSearchResult({ ...searchResult, position });
     setFollowing(false);
   };
-  const [cause] = telling;
-  const toCause = () => {
+  const [cause] = causeLines;
+  const goToCause = () => {
     if (cause === undefined) return;
     setQuery(cause);
     search.run(cause);
   };
-  // the output of a failed step opens at the line that says why
+  // a failed step's log opens at the line with the cause
   useEffect(() => {
-    if (!live) toCause();
+    if (!live) goToCause();
   }, []);
 
   return (
@@ -107,36 +108,38 @@ export function StepLog({
         className="tools"
         onSubmit={(event) => {
           event.preventDefault();
-          if (query === '') setFound(undefined);
-          else if (found === undefined) search.run(query);
-          else next();
+          if (query === '') setSearchResult(undefined);
+          else if (searchResult === undefined) search.run(query);
+          else goToNextMatch();
         }}
       >
         <TextInput
           size="xs"
-          aria-label={words.search}
-          placeholder={words.search}
+          aria-label={messages.search}
+          placeholder={messages.search}
           value={query}
           onChange={(event) => {
             setQuery(event.currentTarget.value);
-            setFound(undefined);
+            setSearchResult(undefined);
           }}
         />
-        {found !== undefined && <span className="quiet number">{words.matches(found.matches.length, found.whole)}</span>}
-        {found !== undefined && found.matches.length > 1 && (
-          <Button size="compact-xs" variant="default" onClick={next}>
-            {words.nextMatch}
+        {searchResult !== undefined && (
+          <span className="quiet number">{messages.matches(searchResult.matches.length, searchResult.isComplete)}</span>
+        )}
+        {searchResult !== undefined && searchResult.matches.length > 1 && (
+          <Button size="compact-xs" variant="default" onClick={goToNextMatch}>
+            {messages.nextMatch}
           </Button>
         )}
         {cause !== undefined && (
-          <Button size="compact-xs" variant="default" loading={search.busy} onClick={toCause}>
-            {words.toCause}
+          <Button size="compact-xs" variant="default" loading={search.busy} onClick={goToCause}>
+            {messages.toCause}
           </Button>
         )}
-        <span className="quiet number end">{words.lines(number(total, language))}</span>
+        <span className="quiet number end">{messages.lines(number(total, language))}</span>
         <Switch
           size="xs"
-          label={words.follow}
+          label={messages.follow}
           checked={following}
           onChange={(event) => setFollowing(event.currentTarget.checked)}
         />
@@ -149,27 +152,30 @@ export function StepLog({
         className="lines"
         ref={scroller}
         role="log"
-        aria-label={words.log}
+        aria-label={messages.log}
         aria-live="off"
         tabIndex={0}
-        onPointerDown={leave}
-        onKeyDown={leave}
+        onPointerDown={releaseMatch}
+        onKeyDown={releaseMatch}
         onWheel={(event) => {
-          leave();
+          releaseMatch();
           if (event.deltaY < 0) setFollowing(false);
         }}
       >
-        {total === 0 && <div className="blank">{words.logEmpty}</div>}
+        {total === 0 && <div className="blank">{messages.logEmpty}</div>}
         <div style={{ height, position: 'relative' }}>
-          {shown.map(({ index, start }) => {
+          {virtualRows.map(({ index, start }) => {
             const line = lineAt(index);
-            const marks = [index === current && 'current', line !== undefined && telling.includes(line.line) && 'telling'];
+            const classNames = [
+              index === currentMatch && 'current',
+              line !== undefined && causeLines.includes(line.line) && 'telling',
+            ];
             return (
               <div
                 key={index}
                 ref={rows.measureElement}
                 data-index={index}
-                className={['line', ...marks].filter(Boolean).join(' ')}
+                className={['line', ...classNames].filter(Boolean).join(' ')}
                 style={{ transform: `translateY(${start}px)` }}
               >
                 <span className="quiet">{line === undefined ? '' : clock(line.at, language)}</span> {line?.line ?? '…'}
@@ -182,60 +188,65 @@ export function StepLog({
   );
 }
 
-/** The output of a step in pages; while the step runs, the number of lines is requested again and again. */
-function useLog(which: Which, live: boolean) {
+/** Loads a step's log in pages; polls the number of lines while the step runs. */
+function useLog(source: LogSource, live: boolean) {
   const engine = useEngine();
-  const { dir, run, step } = which;
+  const { dir, run, step } = source;
   const [total, setTotal] = useState(0);
   const [problems, setProblems] = useState<readonly Problem[]>([]);
-  const [, redraw] = useState(0);
-  const held = useRef({ pages: new Map<number, readonly Line[]>(), asked: new Set<number>(), ended: new AbortController() });
+  const [, forceRender] = useState(0);
+  const cacheRef = useRef({
+    pages: new Map<number, readonly Line[]>(),
+    loading: new Set<number>(),
+    controller: new AbortController(),
+  });
   useEffect(() => {
-    const mine = { pages: new Map<number, readonly Line[]>(), asked: new Set<number>(), ended: new AbortController() };
-    held.current = mine;
-    const { signal } = mine.ended;
-    const look = () => {
+    const cache = { pages: new Map<number, readonly Line[]>(), loading: new Set<number>(), controller: new AbortController() };
+    cacheRef.current = cache;
+    const { signal } = cache.controller;
+    const pollTotal = () => {
       engine['runs.log']({ dir, run, step, from: 0, count: 1 }, signal).then(
         (answer) => setTotal(answer.total),
-        (thrown: unknown) => {
-          if (!signal.aborted) setProblems(problemsOf(thrown));
+        (error: unknown) => {
+          if (!signal.aborted) setProblems(problemsOf(error));
         },
       );
     };
-    look();
-    const timer = live ? setInterval(look, refreshMs) : undefined;
+    pollTotal();
+    const timer = live ? setInterval(pollTotal, refreshMs) : undefined;
     return () => {
       clearInterval(timer);
-      mine.ended.abort();
+      cache.controller.abort();
     };
   }, [engine, dir, run, step, live]);
 
-  const want = (indexes: readonly number[]) => {
-    const { pages: kept, asked, ended } = held.current;
+  const loadLines = (indexes: readonly number[]) => {
+    const { pages: cachedPages, loading, controller } = cacheRef.current;
     for (const page of new Set(indexes.map((index) => Math.floor(index / pageLines)))) {
-      const full = (kept.get(page)?.length ?? -1) >= Math.min(pageLines, total - page * pageLines);
-      if (full || asked.has(page)) continue;
-      asked.add(page);
-      engine['runs.log']({ dir, run, step, from: page * pageLines, count: pageLines }, ended.signal).then(
+      const isLoaded = (cachedPages.get(page)?.length ?? -1) >= Math.min(pageLines, total - page * pageLines);
+      if (isLoaded || loading.has(page)) continue;
+      loading.add(page);
+      engine['runs.log']({ dir, run, step, from: page * pageLines, count: pageLines }, controller.signal).then(
         ({ lines }) => {
-          asked.delete(page);
-          kept.delete(page);
-          kept.set(page, lines);
-          const [oldest] = kept.keys();
-          if (kept.size > mostPages && oldest !== undefined) kept.delete(oldest);
-          redraw((n) => n + 1);
+          loading.delete(page);
+          cachedPages.delete(page);
+          cachedPages.set(page, lines);
+          const [oldest] = cachedPages.keys();
+          if (cachedPages.size > maxPages && oldest !== undefined) cachedPages.delete(oldest);
+          forceRender((n) => n + 1);
         },
-        () => asked.delete(page),
+        () => loading.delete(page),
       );
     }
   };
-  const lineAt = (index: number): Line | undefined => held.current.pages.get(Math.floor(index / pageLines))?.[index % pageLines];
-  return { total, lineAt, want, problems };
+  const lineAt = (index: number): Line | undefined =>
+    cacheRef.current.pages.get(Math.floor(index / pageLines))?.[index % pageLines];
+  return { total, lineAt, loadLines, problems };
 }
 
-async function* pages(engine: Engine, which: Which, signal: AbortSignal) {
+async function* readAllPages(engine: Engine, source: LogSource, signal: AbortSignal) {
   for (let from = 0; ;) {
-    const { total, lines } = await engine['runs.log']({ ...which, from, count: 5000 }, signal);
+    const { total, lines } = await engine['runs.log']({ ...source, from, count: 5000 }, signal);
     yield { from, lines };
     from += lines.length;
     if (lines.length === 0 || from >= total) return;

@@ -6,7 +6,7 @@ import { useWords } from '../../locales/language.tsx';
 
 const factors = [1, 3, 10, maxTimeoutFactor];
 
-/** Chooses what the time limits of the next attempt are multiplied by. */
+/** Selects the timeout multiplier for the next attempt. */
 export function TimeLimits({
   factor,
   choose,
@@ -14,16 +14,16 @@ export function TimeLimits({
   readonly factor: number;
   readonly choose: (factor: number) => void;
 }): ReactNode {
-  const words = useWords(deploy);
+  const messages = useWords(deploy);
   return (
     <Select
       size="xs"
       w={170}
-      aria-label={words.timeLimits}
+      aria-label={messages.timeLimits}
       allowDeselect={false}
       value={String(factor)}
       onChange={(value) => choose(Number(value ?? 1))}
-      data={factors.map((one) => ({ value: String(one), label: `${words.timeLimits} ×${one}` }))}
+      data={factors.map((one) => ({ value: String(one), label: `${messages.timeLimits} ×${one}` }))}
     />
   );
 }

@@ -6,6 +6,7 @@ import { reduce } from '../../../shared/operations/run/reduce.ts';
 import { initialRunState, type RunState } from '../../../shared/operations/run/state.ts';
 import { useStream, type Streaming } from '../../api/use-stream.ts';
 import { useClusterStore } from '../../store/use-cluster.tsx';
+import type { Phase } from '../../../shared/plan/phases.ts';
 
 export type RunStore = StoreApi<RunState>;
 
@@ -20,21 +21,21 @@ export interface FollowedRun {
 }
 
 /** The time in ms for processing events in each frame. The rest is left for the next frame, so that scrolling stays smooth. */
-const share = 6;
-/** Hidden windows have no frames. */
-const unseenMs = 500;
+const frameBudgetMs = 6;
+/** The processing interval in a hidden window, which gets no animation frames. */
+const hiddenIntervalMs = 500;
 /** How often text is updated. */
-const readMs = 250;
+const throttleMs = 250;
 
 /** Follows a run from its beginning. Events are processed as they arrive and rendered once in each frame. */
 export function useRun(dir: string, run: string): FollowedRun {
   const cluster = useClusterStore();
   const [{ store, queue }] = useState(() => {
-    const made: RunStore = createStore(() => initialRunState);
-    return { store: made, queue: new Queue(made) };
+    const runStore: RunStore = createStore(() => initialRunState);
+    return { store: runStore, queue: new EventQueue(runStore) };
   });
   const [paused, setPaused] = useState(false);
-  const [doing, setDoing] = useState<FollowedRun['doing']>(undefined);
+  const [activity, setActivity] = useState<FollowedRun['doing']>(undefined);
   useEffect(() => () => queue.stop(), [queue]);
   const stream = useStream(
     `${dir} ${run}`,
@@ -52,28 +53,28 @@ export function useRun(dir: string, run: string): FollowedRun {
           cluster.getState().tellPaused(item.paused);
           break;
         case 'doing':
-          setDoing(item.what);
+          setActivity(item.what);
       }
     },
   );
-  return { store, paused, doing, stream };
+  return { store, paused, doing: activity, stream };
 }
 
-/** The state of the run, updated a few times a second, for content that is read as text. */
+/** Returns the run's state, throttled to a few updates a second so that text stays readable. */
 export function useReadable(store: RunStore): RunState {
   const [state, setState] = useState(() => store.getState());
   useEffect(() => {
     let timer: ReturnType<typeof setTimeout> | undefined;
-    const take = () => {
+    const update = () => {
       timer = undefined;
       setState(store.getState());
     };
-    take();
-    const leave = store.subscribe(() => {
-      timer ??= setTimeout(take, readMs);
+    update();
+    const unsubscribe = store.subscribe(() => {
+      timer ??= setTimeout(update, throttleMs);
     });
     return () => {
-      leave();
+      unsubscribe();
       clearTimeout(timer);
     };
   }, [store]);
@@ -81,12 +82,12 @@ export function useReadable(store: RunStore): RunState {
 }
 
 /** Events that are not in the state yet. */
-class Queue {
+class EventQueue {
   readonly #store: RunStore;
   #batches: (readonly RunEvent[])[] = [];
-  #next: (() => void) | undefined;
+  #cancelScheduled: (() => void) | undefined;
   /** The position in the first batch. */
-  #at = 0;
+  #offset = 0;
 
   constructor(store: RunStore) {
     this.#store = store;
@@ -98,43 +99,49 @@ class Queue {
   }
 
   stop(): void {
-    this.#next?.();
-    this.#next = undefined;
+    this.#cancelScheduled?.();
+    this.#cancelScheduled = undefined;
   }
 
   #schedule(): void {
-    if (this.#next !== undefined) return;
+    if (this.#cancelScheduled !== undefined) return;
     if (document.hidden) {
-      const timer = setTimeout(this.#work, unseenMs);
-      this.#next = () => clearTimeout(timer);
+      const timer = setTimeout(this.#process, hiddenIntervalMs);
+      this.#cancelScheduled = () => clearTimeout(timer);
     } else {
-      const frame = requestAnimationFrame(this.#work);
-      this.#next = () => cancelAnimationFrame(frame);
+      const frame = requestAnimationFrame(this.#process);
+      this.#cancelScheduled = () => cancelAnimationFrame(frame);
     }
   }
 
-  #work = (): void => {
-    this.#next = undefined;
-    const until = performance.now() + share;
+  #process = (): void => {
+    this.#cancelScheduled = undefined;
+    const deadline = performance.now() + frameBudgetMs;
     let state = this.#store.getState();
     do {
-      const event = this.#take();
+      const event = this.#dequeue();
       if (event === undefined) break;
       // A run that is followed again starts from its beginning.
       state = reduce(event.type === 'run-started' ? initialRunState : state, event);
-    } while (performance.now() < until);
+    } while (performance.now() < deadline);
     this.#store.setState(state, true);
     if (this.#batches.length > 0) this.#schedule();
   };
 
-  #take(): RunEvent | undefined {
+  #dequeue(): RunEvent | undefined {
     for (;;) {
       const [batch] = this.#batches;
       if (batch === undefined) return undefined;
-      const event = batch[this.#at++];
+      const event = batch[this.#offset++];
       if (event !== undefined) return event;
       this.#batches.shift();
-      this.#at = 0;
+      this.#offset = 0;
     }
   }
+}
+
+/** The selected cell of the matrix: a host and a phase. */
+export interface Selected {
+  readonly host: string;
+  readonly phase: Phase;
 }

@@ -4,24 +4,24 @@ import { useEffect } from 'react';
  * Keeps the screen and the computer awake while a run is in progress and its page is visible, if the browser supports that. The
  * desktop application does so itself, also for runs in the background.
  */
-export function useWakeLock(goesOn: boolean): void {
+export function useWakeLock(isActive: boolean): void {
   useEffect(() => {
-    if (!goesOn || !('wakeLock' in navigator)) return undefined;
-    const left = new AbortController();
-    let held: WakeLockSentinel | undefined;
-    const hold = async () => {
+    if (!isActive || !('wakeLock' in navigator)) return undefined;
+    const controller = new AbortController();
+    let sentinel: WakeLockSentinel | undefined;
+    const acquire = async () => {
       if (document.hidden) return;
       // refused if the battery is low; the run reconnects after the computer was asleep
       const lock = await navigator.wakeLock.request('screen').catch(() => undefined);
-      if (left.signal.aborted) await lock?.release();
-      else held = lock;
+      if (controller.signal.aborted) await lock?.release();
+      else sentinel = lock;
     };
-    void hold();
+    void acquire();
     // a page loses the lock when it is hidden
-    document.addEventListener('visibilitychange', () => void hold(), { signal: left.signal });
+    document.addEventListener('visibilitychange', () => void acquire(), { signal: controller.signal });
     return () => {
-      left.abort();
-      void held?.release();
+      controller.abort();
+      void sentinel?.release();
     };
-  }, [goesOn]);
+  }, [isActive]);
 }

@@ -16,25 +16,25 @@ import { DrillResults } from './results.tsx';
 import { drillPage } from './page.ts';
 import { drillPageWords } from './words.ts';
 
-/** The choice of faults for a failover drill, and the result of the latest. */
+/** The failover drill page: the faults to inject, and the results of the latest drill. */
 export function Drill() {
   const title = useWords(drillPage.title);
-  const words = useWords(drillPageWords);
+  const messages = useWords(drillPageWords);
   const { dir, run, practice } = useCluster(({ summary }) => summary);
   const spec = useCluster(({ record }) => record?.spec);
-  const [runs, again] = useCall(`${dir} ${run?.id ?? ''}`, (engine, signal) => engine['runs.list']({ dir }, signal));
+  const [runs, refetch] = useCall(`${dir} ${run?.id ?? ''}`, (engine, signal) => engine['runs.list']({ dir }, signal));
   return (
-    <Screen title={title} lead={words.lead}>
+    <Screen title={title} lead={messages.lead}>
       {practice && (
         <p className="banner" role="status">
-          {words.practice}
+          {messages.practice}
         </p>
       )}
-      {spec && <Choice spec={spec} disabled={practice} />}
-      <Answer of={runs} again={again}>
+      {spec && <FaultForm spec={spec} disabled={practice} />}
+      <Answer of={runs} again={refetch}>
         {(list) => {
           const latest = list.find(({ operation }) => operation === 'drill');
-          return latest ? <DrillResults key={latest.id} dir={dir} id={latest.id} /> : <Blank title={words.none} />;
+          return latest ? <DrillResults key={latest.id} dir={dir} id={latest.id} /> : <Blank title={messages.none} />;
         }}
       </Answer>
     </Screen>
@@ -43,40 +43,40 @@ export function Drill() {
 
 const hostFaults = ['none', 'reboot', 'unplug'] as const;
 
-function Choice({ spec, disabled }: { readonly spec: ClusterSpec; readonly disabled: boolean }) {
-  const words = useWords(drillPageWords);
+function FaultForm({ spec, disabled }: { readonly spec: ClusterSpec; readonly disabled: boolean }) {
+  const messages = useWords(drillPageWords);
   const language = useLanguage();
-  const [without, setWithout] = useState<readonly TimedFault[]>([]);
+  const [excluded, setExcluded] = useState<readonly TimedFault[]>([]);
   const [hostFault, setHostFault] = useState<(typeof hostFaults)[number]>('none');
   const [host, setHost] = useState(spec.nodes[0]?.name ?? '');
   const [services, setServices] = useState<string[]>([]);
-  const possible = faultsFor(spec);
-  const faults = possible.filter((fault) => !without.includes(fault));
+  const availableFaults = faultsFor(spec);
+  const faults = availableFaults.filter((fault) => !excluded.includes(fault));
   return (
-    <Panel title={words.faults}>
+    <Panel title={messages.faults}>
       <div className="stack">
         <div className="stack">
-          {possible.map((fault) => (
+          {availableFaults.map((fault) => (
             <Checkbox
               key={fault}
               label={faultWords[fault][language]}
               checked={faults.includes(fault)}
               onChange={({ currentTarget: { checked } }) =>
-                setWithout(checked ? without.filter((one) => one !== fault) : [...without, fault])
+                setExcluded(checked ? excluded.filter((one) => one !== fault) : [...excluded, fault])
               }
             />
           ))}
         </div>
         <div className="buttons">
           <NativeSelect
-            label={words.wholeHost}
-            data={hostFaults.map((value) => ({ value, label: words.hostFaults[value] }))}
+            label={messages.wholeHost}
+            data={hostFaults.map((value) => ({ value, label: messages.hostFaults[value] }))}
             value={hostFault}
             onChange={({ currentTarget: { value } }) => setHostFault(hostFaults.find((one) => one === value) ?? 'none')}
           />
           {hostFault !== 'none' && (
             <NativeSelect
-              label={words.host}
+              label={messages.host}
               data={spec.nodes.map(({ name }) => name)}
               value={host}
               onChange={(event) => setHost(event.currentTarget.value)}
@@ -88,9 +88,9 @@ function Choice({ spec, disabled }: { readonly spec: ClusterSpec; readonly disab
           <FlowButton
             variant="filled"
             disabled={disabled || !areServices(services) || (faults.length === 0 && hostFault === 'none')}
-            flow={(ordered) => ({
+            flow={(requestedAt) => ({
               operation: 'drill',
-              ordered,
+              ordered: requestedAt,
               faults,
               services,
               ...(hostFault !== 'none' && { [hostFault]: host }),

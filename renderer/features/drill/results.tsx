@@ -13,42 +13,42 @@ import { hashOf } from '../../router/route.ts';
 import { useReadable, useRun } from '../deploy/use-run.ts';
 import { drillPageWords } from './words.ts';
 
-const madeAt = (at: number): Made => ({ at, offset: -new Date(at).getTimezoneOffset() });
+const localTimestamp = (at: number): Made => ({ at, offset: -new Date(at).getTimezoneOffset() });
 
 /** What a drill has measured: a row and a timeline for each fault. */
 export function DrillResults({ dir, id }: { readonly dir: string; readonly id: string }) {
-  const words = useWords(drillPageWords);
+  const messages = useWords(drillPageWords);
   const language = useLanguage();
   const run = useReadable(useRun(dir, id).store);
   const { faults = [], status, cluster } = run;
   if (status === 'not-started') return null;
-  const made = madeAt(run.at);
+  const timestamp = localTimestamp(run.at);
   return (
     <>
       <TablePanel
-        title={words.latest}
+        title={messages.latest}
         aside={
           <>
             <Button size="xs" variant="default" component="a" href={hashOf({ page: 'cluster', dir, run: id })}>
-              {words.toRun}
+              {messages.toRun}
             </Button>
             <Button
               size="xs"
               variant="default"
-              onClick={() => saveText(`${cluster}-drill.${language}.html`, 'text/html', drillPage(run, made, language))}
+              onClick={() => saveText(`${cluster}-drill.${language}.html`, 'text/html', drillPage(run, timestamp, language))}
             >
-              {words.save}
+              {messages.save}
             </Button>
             <Button
               size="xs"
               variant="default"
               onClick={() => saveText(`${cluster}-drill.json`, 'application/json', drillJson(run))}
             >
-              {words.saveJson}
+              {messages.saveJson}
             </Button>
           </>
         }
-        before={[drillSummary(run, made, language), ...findingLines(run, language)].map((line) => (
+        before={[drillSummary(run, timestamp, language), ...findingLines(run, language)].map((line) => (
           <p key={line} className="note">
             {line}
           </p>
@@ -70,7 +70,7 @@ export function DrillResults({ dir, id }: { readonly dir: string; readonly id: s
           );
         }}
       </TablePanel>
-      <div className="stack drill-timelines">{faults.map((fault, at) => elementOf(timelineOf(fault, language), at))}</div>
+      <div className="stack drill-timelines">{faults.map((fault, index) => elementOf(timelineOf(fault, language), index))}</div>
     </>
   );
 }

@@ -13,11 +13,11 @@ export const drillRun: RunExtension = {
 };
 
 function ReportLink() {
-  const words = useWords(drillPageWords);
+  const messages = useWords(drillPageWords);
   const dir = useCluster(({ summary }) => summary.dir);
   return (
     <Button component="a" href={hashOf({ page: 'cluster', dir, step: 'drill' })}>
-      {words.toReport}
+      {messages.toReport}
     </Button>
   );
 }

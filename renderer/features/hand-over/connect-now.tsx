@@ -10,28 +10,28 @@ import { useWords } from '../../locales/language.tsx';
 /** The administrator's kubeconfig in the exports. */
 const kubeconfig = 'admin.conf';
 const commands = ['cluster-info', 'get nodes', 'get pods --all-namespaces'].map(
-  (what) => `kubectl --kubeconfig ${kubeconfig} ${what}`,
+  (args) => `kubectl --kubeconfig ${kubeconfig} ${args}`,
 );
 
-/** The way to the new cluster: its address, the kubeconfig, and the first commands. */
+/** How to connect to the new cluster: its endpoint, the kubeconfig, and first commands. */
 export function ConnectNow({ endpoint, files }: Pick<Output<'handOver.summary'>, 'endpoint' | 'files'>) {
-  const words = useWords(after);
+  const messages = useWords(after);
   const save = useSaveExport();
-  const isThere = files.some(({ path }) => path === kubeconfig);
+  const hasKubeconfig = files.some(({ path }) => path === kubeconfig);
   return (
-    <Panel title={words.connect}>
+    <Panel title={messages.connect}>
       <div className="stack">
         <p>
-          {words.endpoint} <code>{endpoint}</code> <CopyButton text={endpoint} label={words.copyEndpoint} />
+          {messages.endpoint} <code>{endpoint}</code> <CopyButton text={endpoint} label={messages.copyEndpoint} />
         </p>
-        {isThere && (
+        {hasKubeconfig && (
           <>
             <div>
               <Button loading={save.busy} onClick={() => save.run(kubeconfig)}>
-                {words.downloadKubeconfig}
+                {messages.downloadKubeconfig}
               </Button>
             </div>
-            <p className="quiet">{words.kubeconfigLead}</p>
+            <p className="quiet">{messages.kubeconfigLead}</p>
             <ProblemList problems={save.problems} />
             <Commands lines={commands} />
           </>

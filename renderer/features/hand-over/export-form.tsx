@@ -11,42 +11,45 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { saveMade } from '../../components/use-save-export.ts';
 
 /** Exports everything as one zip. Private keys are included on request, and only with a passphrase. */
-export function ExportForm({ dir, done }: { readonly dir: string; readonly done: () => void }) {
-  const words = useWords(after);
+export function ExportForm({ dir, done: onExported }: { readonly dir: string; readonly done: () => void }) {
+  const messages = useWords(after);
   const language = useLanguage();
-  const [keys, setKeys] = useState(false);
+  const [includeKeys, setIncludeKeys] = useState(false);
   const [passphrase, setPassphrase] = useState('');
-  const [repeated, setRepeated] = useState('');
+  const [confirmation, setConfirmation] = useState('');
   const [path, setPath] = useState<string | undefined>(undefined);
-  const make = useAction(async (engine, signal) => {
-    const made = await engine['handOver.export']({ dir, keys, ...(passphrase === '' ? {} : { passphrase }) }, signal);
-    setPath(made.path);
+  const exportZip = useAction(async (engine, signal) => {
+    const result = await engine['handOver.export'](
+      { dir, keys: includeKeys, ...(passphrase === '' ? {} : { passphrase }) },
+      signal,
+    );
+    setPath(result.path);
     setPassphrase('');
-    setRepeated('');
-    await saveMade(engine, dir, made.path, signal);
-    done();
+    setConfirmation('');
+    await saveMade(engine, dir, result.path, signal);
+    onExported();
   });
-  const lacking = keys && passphrase === '';
-  const different = passphrase !== repeated;
+  const needsPassphrase = includeKeys && passphrase === '';
+  const isMismatch = passphrase !== confirmation;
   const fault = passphrase === '' ? undefined : passphraseFault(passphrase);
-  const submit = (event: SubmitEvent) => {
+  const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
-    if (!lacking && !different && fault === undefined) make.run();
+    if (!needsPassphrase && !isMismatch && fault === undefined) exportZip.run();
   };
   return (
-    <Panel title={words.exportTitle}>
-      <form className="stack" onSubmit={submit}>
-        <p className="quiet">{words.exportLead}</p>
+    <Panel title={messages.exportTitle}>
+      <form className="stack" onSubmit={handleSubmit}>
+        <p className="quiet">{messages.exportLead}</p>
         <Checkbox
-          label={words.keys}
-          description={words.keysMeans}
-          checked={keys}
-          onChange={(event) => setKeys(event.currentTarget.checked)}
+          label={messages.keys}
+          description={messages.keysHint}
+          checked={includeKeys}
+          onChange={(event) => setIncludeKeys(event.currentTarget.checked)}
         />
         <PasswordInput
-          label={words.passphrase}
-          description={lacking ? words.needsPassphrase : words.passphraseLead}
-          required={keys}
+          label={messages.passphrase}
+          description={needsPassphrase ? messages.needsPassphrase : messages.passphraseLead}
+          required={includeKeys}
           autoComplete="new-password"
           value={passphrase}
           error={fault && explainInWindow(problem('export.passphrase', { fault }), language).expected}
@@ -54,18 +57,23 @@ export function ExportForm({ dir, done }: { readonly dir: string; readonly done:
         />
         {passphrase !== '' && (
           <PasswordInput
-            label={words.repeat}
+            label={messages.repeat}
             autoComplete="new-password"
-            value={repeated}
-            error={repeated !== '' && different ? words.notSame : undefined}
-            onChange={(event) => setRepeated(event.currentTarget.value)}
+            value={confirmation}
+            error={confirmation !== '' && isMismatch ? messages.passphrasesDiffer : undefined}
+            onChange={(event) => setConfirmation(event.currentTarget.value)}
           />
         )}
-        <ProblemList problems={make.problems} />
+        <ProblemList problems={exportZip.problems} />
         {path !== undefined && <Saved path={path} />}
         <div>
-          <Button type="submit" variant="default" loading={make.busy} disabled={lacking || different || fault !== undefined}>
-            {words.doExport}
+          <Button
+            type="submit"
+            variant="default"
+            loading={exportZip.busy}
+            disabled={needsPassphrase || isMismatch || fault !== undefined}
+          >
+            {messages.doExport}
           </Button>
         </div>
       </form>

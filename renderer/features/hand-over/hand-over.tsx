@@ -24,20 +24,20 @@ import type { Problem } from '../../../shared/problems/problem.ts';
 import { useEngine } from '../../api/engine.tsx';
 import { problemsOf } from '../../api/problems-of.ts';
 
-/** What the operator takes away: the kubeconfig, the export, the documents and the report. */
+/** The handover page: the kubeconfig, the export, the documents and the report. */
 export function HandOver() {
-  const words = useWords(after);
+  const messages = useWords(after);
   const titles = useWords(shell).steps;
-  const { dir, stands } = useCluster((state) => state.summary);
-  const cluster = hashOf({ page: 'cluster', dir });
-  if (!stands) return <NotYet />;
+  const { dir, stands: isDeployed } = useCluster((state) => state.summary);
+  const overviewHref = hashOf({ page: 'cluster', dir });
+  if (!isDeployed) return <NotYet />;
   return (
     <Screen
       title={titles['hand-over']}
-      lead={words.lead}
+      lead={messages.lead}
       actions={
-        <Button variant="default" component="a" href={cluster}>
-          {words.finish}
+        <Button variant="default" component="a" href={overviewHref}>
+          {messages.finish}
         </Button>
       }
     >
@@ -48,14 +48,14 @@ export function HandOver() {
 
 /** Shown if there is nothing to hand over yet; if a run is in progress, it appears when the run ends. */
 function NotYet() {
-  const words = useWords(after);
+  const messages = useWords(after);
   const titles = useWords(shell).steps;
   const dir = useCluster((state) => state.summary.dir);
   return (
     <Screen title={titles['hand-over']}>
-      <Blank title={words.notYet} lead={words.notYetLead}>
+      <Blank title={messages.notYet} lead={messages.notYetLead}>
         <Button component="a" href={hashOf({ page: 'cluster', dir, step: 'deploy' })}>
-          {words.toDeploy}
+          {messages.toDeploy}
         </Button>
       </Blank>
     </Screen>
@@ -63,51 +63,51 @@ function NotYet() {
 }
 
 function Summary({ dir }: { readonly dir: string }) {
-  const words = useWords(after);
+  const messages = useWords(after);
   // the kubeconfig must not wait for hosts that are off
-  const [summary, again] = useCall(dir, (engine, signal) => engine['handOver.summary']({ dir, withoutReport: true }, signal));
+  const [summary, refetch] = useCall(dir, (engine, signal) => engine['handOver.summary']({ dir, withoutReport: true }, signal));
   return (
-    <Answer of={summary} again={again}>
+    <Answer of={summary} again={refetch}>
       {({ endpoint, kubernetes, nodes, files, owner, project }) => (
         <>
           <ClusterOverview
             facts={[
-              [words.endpoint, endpoint],
-              [words.kubernetes, kubernetes],
-              [words.nodes, String(nodes.length)],
+              [messages.endpoint, endpoint],
+              [messages.kubernetes, kubernetes],
+              [messages.nodes, String(nodes.length)],
             ]}
           />
           <ConnectNow endpoint={endpoint} files={files} />
           <div className="halves">
-            <ExportForm dir={dir} done={again} />
-            <Document dir={dir} named={owner} known={project} done={again} />
+            <ExportForm dir={dir} done={refetch} />
+            <DeliveryDocument dir={dir} named={owner} known={project} done={refetch} />
           </div>
           <FilesTable files={files} />
-          <ReportPanel about={JSON.stringify([owner, project])} written={again} />
+          <ReportPanel about={JSON.stringify([owner, project])} written={refetch} />
         </>
       )}
     </Answer>
   );
 }
 
-function Document({
+function DeliveryDocument({
   dir,
-  named,
-  known,
-  done,
+  named: savedOwner,
+  known: savedProject,
+  done: onSaved,
 }: {
   readonly dir: string;
   readonly named: string;
   readonly known: Project;
   readonly done: () => void;
 }) {
-  const words = useWords(after);
+  const messages = useWords(after);
   const language = useLanguage();
   const [path, setPath] = useState<string | undefined>(undefined);
   const [template, setTemplate] = useState<string | undefined>(undefined);
-  const [owner, setOwner] = useState(named);
-  const [project, setProject] = useState(known);
-  // every field that is left is saved, also while the one before it still is
+  const [owner, setOwner] = useState(savedOwner);
+  const [project, setProject] = useState(savedProject);
+  // each field is saved on blur, queued behind any save in progress
   const engine = useEngine();
   const [problems, setProblems] = useState<readonly Problem[]>([]);
   const saving = useRef<Promise<unknown>>(Promise.resolve());
@@ -119,58 +119,58 @@ function Document({
     };
     return (saving.current = saving.current.then(write, write));
   };
-  const keep = () => void save().then(done, (thrown: unknown) => setProblems(problemsOf(thrown)));
-  const make = useAction(async (_, signal) => {
+  const handleBlur = () => void save().then(onSaved, (error: unknown) => setProblems(problemsOf(error)));
+  const createDocument = useAction(async (_, signal) => {
     await save();
-    const made = await engine['handOver.document']({ dir, language, ...(template !== undefined && { template }) }, signal);
-    setPath(made.path);
-    await saveMade(engine, dir, made.path, signal);
-    done();
+    const result = await engine['handOver.document']({ dir, language, ...(template !== undefined && { template }) }, signal);
+    setPath(result.path);
+    await saveMade(engine, dir, result.path, signal);
+    onSaved();
   });
   const download = useAction(async (_, signal) => {
     const { name, content } = await engine['documents.wordTemplate']({ which: 'delivery', language }, signal);
     saveBytes(name, [content]);
   });
   return (
-    <Panel title={words.document}>
+    <Panel title={messages.document}>
       <div className="stack">
-        <p className="quiet">{words.documentLead}</p>
+        <p className="quiet">{messages.documentLead}</p>
         <div className="host-fields">
           {(['customer', 'project'] as const).map((key) => (
             <TextInput
               key={key}
-              label={words[key]}
+              label={messages[key]}
               maxLength={200}
               value={project[key]}
               onChange={({ currentTarget: { value } }) => setProject({ ...project, [key]: value })}
-              onBlur={keep}
+              onBlur={handleBlur}
             />
           ))}
         </div>
         <TextInput
-          label={words.owner}
-          description={words.ownerLead}
+          label={messages.owner}
+          description={messages.ownerLead}
           maxLength={200}
           value={owner}
           onChange={(event) => setOwner(event.currentTarget.value)}
-          onBlur={keep}
+          onBlur={handleBlur}
         />
         {template !== undefined && (
           <p>
-            {words.template} <code>{template}</code>
+            {messages.template} <code>{template}</code>
           </p>
         )}
-        <ProblemList problems={[...problems, ...make.problems, ...download.problems]} />
+        <ProblemList problems={[...problems, ...createDocument.problems, ...download.problems]} />
         {path !== undefined && <Saved path={path} />}
         <div className="buttons">
-          <Button variant="default" loading={make.busy} onClick={() => make.run()}>
-            {words.doDocument}
+          <Button variant="default" loading={createDocument.busy} onClick={() => createDocument.run()}>
+            {messages.doDocument}
           </Button>
-          <BrowseButton title={words.ownTemplate} wanted="file" choose={setTemplate} variant="default">
-            {words.ownTemplate}
+          <BrowseButton title={messages.ownTemplate} wanted="file" choose={setTemplate} variant="default">
+            {messages.ownTemplate}
           </BrowseButton>
           <Button variant="default" loading={download.busy} onClick={() => download.run()}>
-            {words.saveTemplate}
+            {messages.saveTemplate}
           </Button>
         </div>
       </div>

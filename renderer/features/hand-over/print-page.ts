@@ -1,8 +1,8 @@
 /** Opens the system's dialog for printing a page that Barque wrote, which also offers PDF. Nothing in the page can run. */
 export function printPage(html: string): void {
-  // the content policy allows no <style>, also in a frame
+  // the content security policy forbids <style>, even in a frame
   const [element = '', rules = ''] = /<style>([^]*?)<\/style>/.exec(html) ?? [];
-  // browsers do not tell reliably when printing is over, so a frame stays until the next one
+  // browsers do not reliably report the end of printing, so a frame stays until the next print
   document.getElementById('printed')?.remove();
   const frame = document.createElement('iframe');
   frame.id = 'printed';

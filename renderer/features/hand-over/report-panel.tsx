@@ -14,48 +14,55 @@ import { useCluster } from '../../store/use-cluster.tsx';
 import { printPage } from './print-page.ts';
 
 /**
- * The report, and the ways to take it away: the same files as in an export. Each time it is made, the cluster is checked.
- * @param about it is made again when this changes
+ * The report, with buttons to print and save it: the same files as in an export. Generating it runs a health check.
+ * @param cacheKey the report is regenerated when this changes
  */
-export function ReportPanel({ about, written }: { readonly about: string; readonly written: () => void }) {
-  const words = useWords(after);
+export function ReportPanel({ about: cacheKey, written: onWritten }: { readonly about: string; readonly written: () => void }) {
+  const messages = useWords(after);
   const language = useLanguage();
   const { dir, name } = useCluster((state) => state.summary);
-  const make = async (engine: Engine, signal: AbortSignal): Promise<string> => {
+  const generate = async (engine: Engine, signal: AbortSignal): Promise<string> => {
     const { report } = await engine['handOver.summary']({ dir, language }, signal);
-    written();
+    onWritten();
     return report;
   };
-  const key = `${dir} ${language} ${about}`;
-  const [first, again] = useCall(key, make);
-  const [taken, setTaken] = useState<{ readonly key: string; readonly report: string }>();
-  const report = taken?.key === key ? taken.report : first.state === 'answered' ? first.answer : undefined;
-  const take = useAction(async (engine, signal, form: 'md' | 'html' | 'print') => {
-    setTaken({ key, report: await make(engine, signal) });
-    const file = `report.${language}.${form === 'md' ? 'md' : 'html'}`;
-    let bytes = '';
-    for await (const { content } of engine['handOver.read']({ dir, file }, signal)) bytes += atob(content);
-    const text = new TextDecoder().decode(Uint8Array.from(bytes, (character) => character.charCodeAt(0)));
-    if (form === 'print') printPage(text);
-    else saveText(`${name}-report.${form}`, form === 'md' ? 'text/markdown' : 'text/html', text);
+  const key = `${dir} ${language} ${cacheKey}`;
+  const [initialReport, refetch] = useCall(key, generate);
+  const [latestReport, setLatestReport] = useState<{ readonly key: string; readonly report: string }>();
+  const report =
+    latestReport?.key === key ? latestReport.report : initialReport.state === 'answered' ? initialReport.answer : undefined;
+  const exportReport = useAction(async (engine, signal, format: 'md' | 'html' | 'print') => {
+    setLatestReport({ key, report: await generate(engine, signal) });
+    const file = `report.${language}.${format === 'md' ? 'md' : 'html'}`;
+    let binary = '';
+    for await (const { content } of engine['handOver.read']({ dir, file }, signal)) binary += atob(content);
+    const text = new TextDecoder().decode(Uint8Array.from(binary, (character) => character.charCodeAt(0)));
+    if (format === 'print') printPage(text);
+    else saveText(`${name}-report.${format}`, format === 'md' ? 'text/markdown' : 'text/html', text);
   });
-  const labels = { print: words.print, html: words.savePage, md: words.saveReport };
+  const labels = { print: messages.print, html: messages.savePage, md: messages.saveReport };
   return (
     <Panel
-      title={words.report}
+      title={messages.report}
       aside={
         <div className="buttons">
-          {(['print', 'html', 'md'] as const).map((form) => (
-            <Button key={form} size="xs" variant="default" disabled={take.busy} onClick={() => take.run(form)}>
-              {labels[form]}
+          {(['print', 'html', 'md'] as const).map((format) => (
+            <Button
+              key={format}
+              size="xs"
+              variant="default"
+              disabled={exportReport.busy}
+              onClick={() => exportReport.run(format)}
+            >
+              {labels[format]}
             </Button>
           ))}
         </div>
       }
     >
-      <ProblemList problems={take.problems} />
-      {first.state === 'failed' && <ProblemList problems={first.problems} retry={again} />}
-      {(first.state === 'loading' || take.busy) && <Loading what={words.checking} />}
+      <ProblemList problems={exportReport.problems} />
+      {initialReport.state === 'failed' && <ProblemList problems={initialReport.problems} retry={refetch} />}
+      {(initialReport.state === 'loading' || exportReport.busy) && <Loading what={messages.checking} />}
       {report !== undefined && (
         <div className="report">
           <Markdown text={report} />

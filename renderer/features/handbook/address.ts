@@ -1,14 +1,14 @@
 import { hashOf } from '../../router/route.ts';
 import { anchorOf, type Chapter } from './sections.ts';
 
-/** The address of a section; that of its chapter if it is the first one. */
+/** Returns the URL of a section; for the first section, that of its chapter. */
 export const addressOf = (chapter: string, section = 0): string =>
   hashOf({ page: 'handbook', chapter, section: section > 0 ? section : undefined });
 
 /**
- * Where a link in a chapter leads to in the window: to a chapter, to a section, or to the page that explains messages. Other documents are not in
- * the window.
- * @param from the name of the chapter with the link
+ * Resolves a link in a chapter to a URL in the UI: a chapter, a section, or the troubleshooting page. The UI has no other
+ * documents.
+ * @param from the name of the chapter that contains the link
  */
 export function linkAddress(chapters: readonly Chapter[], from: string, to: string): string | undefined {
   const [file = '', anchor] = to.split('#');

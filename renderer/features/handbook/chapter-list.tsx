@@ -6,27 +6,27 @@ import type { Chapter } from './sections.ts';
 /** The chapters, and the sections of the one that is open. */
 export function ChapterList({
   chapters,
-  open,
-  read,
+  open: openChapter,
+  read: onNavigate,
 }: {
   readonly chapters: readonly Chapter[];
   readonly open: Chapter;
-  /** Called with the address that was chosen. */
-  readonly read: (address: string) => void;
+  /** Called with the URL of the clicked link. */
+  readonly read: (href: string) => void;
 }) {
-  const words = useWords(handbookWords);
-  const link = (title: string, address: string, isOpen = false) => (
-    <a href={address} aria-current={isOpen ? 'page' : undefined} onClick={() => read(address)}>
+  const messages = useWords(handbookWords);
+  const link = (title: string, href: string, isOpen = false) => (
+    <a href={href} aria-current={isOpen ? 'page' : undefined} onClick={() => onNavigate(href)}>
       {title}
     </a>
   );
   return (
-    <nav aria-label={words.chapters}>
+    <nav aria-label={messages.chapters}>
       <ul>
         {chapters.map((chapter) => (
           <li key={chapter.name}>
-            {link(chapter.title, addressOf(chapter.name), chapter === open)}
-            {chapter === open && (
+            {link(chapter.title, addressOf(chapter.name), chapter === openChapter)}
+            {chapter === openChapter && (
               <ul>
                 {chapter.sections.map(
                   ({ title, level }, index) => level === 2 && <li key={index}>{link(title, addressOf(chapter.name, index))}</li>,

@@ -5,13 +5,13 @@ import type { Chapter } from './sections.ts';
 
 /**
  * A chapter, scrolled to a section.
- * @param asked changes whenever somebody asks for that section, also for the one that is in the address already
+ * @param scrollRequest changes on every click on a section's link, even if that section is already in the URL
  */
 export function ChapterPage({
   chapter,
   section,
-  asked,
-  addressOf,
+  asked: scrollRequest,
+  addressOf: resolveLink,
 }: {
   readonly chapter: Chapter;
   readonly section: number | undefined;
@@ -23,7 +23,7 @@ export function ChapterPage({
     heading.current?.scrollIntoView();
     // without a section the frame focuses the whole page
     if (section !== undefined) heading.current?.focus({ preventScroll: true });
-  }, [chapter.name, section, asked]);
+  }, [chapter.name, section, scrollRequest]);
   return (
     <article className="panel chapter">
       <div className="inside document unbounded">
@@ -38,7 +38,7 @@ export function ChapterPage({
               {pictures.map(({ file, text }) => (
                 <img key={file} src={pictureAddresses[file]} alt={text} width={1280} height={720} loading="lazy" />
               ))}
-              <LinkedBlocks blocks={blocks} addressOf={addressOf} />
+              <LinkedBlocks blocks={blocks} addressOf={resolveLink} />
             </Fragment>
           );
         })}

@@ -3,7 +3,7 @@ import { consolePages } from '../../router/console-pages.ts';
 import { helpTopics } from '../../router/help.ts';
 import { sectionAt } from './chapters.ts';
 
-test('the help of every page is a section of the handbook', () => {
+test('the help link of every page leads to a section of the handbook', () => {
   const topics = [...Object.values(helpTopics), ...Object.values(consolePages).map(({ help }) => help)];
   expect(topics.filter(([chapter, anchor]) => sectionAt(chapter, anchor) === undefined)).toEqual([]);
 });

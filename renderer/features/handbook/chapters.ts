@@ -33,6 +33,6 @@ export const chaptersIn = (language: Language): readonly Chapter[] =>
 /** The position of a section, by the anchor of its English title. */
 export function sectionAt(name: string | undefined, anchor: string): number | undefined {
   const sections = chaptersIn('en').find((chapter) => chapter.name === name)?.sections ?? [];
-  const at = sections.findIndex(({ title }) => anchorOf(title) === anchor);
-  return at < 0 ? undefined : at;
+  const index = sections.findIndex(({ title }) => anchorOf(title) === anchor);
+  return index < 0 ? undefined : index;
 }

@@ -7,33 +7,33 @@ import { addressOf } from './address.ts';
 import { findSections } from './search.ts';
 import type { Chapter } from './sections.ts';
 
-/** The sections with the typed words, each with its chapter and a part of its text. */
+/** The search results: matching sections, each with its chapter and an excerpt. */
 export function FoundSections({
   chapters,
-  typed,
-  read,
+  typed: query,
+  read: onNavigate,
 }: {
   readonly chapters: readonly Chapter[];
   readonly typed: string;
-  /** Called with the address that was chosen. */
-  readonly read: (address: string) => void;
+  /** Called with the URL of the clicked link. */
+  readonly read: (href: string) => void;
 }) {
-  const words = useWords(handbookWords);
-  const found = useMemo(() => findSections(chapters, typed), [chapters, typed]);
-  const { shown, more } = useLongList(found);
+  const messages = useWords(handbookWords);
+  const hits = useMemo(() => findSections(chapters, query), [chapters, query]);
+  const { shown: visibleRows, more: showMore } = useLongList(hits);
   return (
-    <Panel title={words.found} aside={<span className="quiet">{found.length}</span>}>
-      {found.length === 0 ? (
+    <Panel title={messages.found} aside={<span className="quiet">{hits.length}</span>}>
+      {hits.length === 0 ? (
         <p className="quiet" role="status">
-          {words.none}
+          {messages.none}
         </p>
       ) : (
         <ul className="found-sections">
-          {shown.map(({ chapter, section, title, excerpt }) => {
-            const address = addressOf(chapter.name, section);
+          {visibleRows.map(({ chapter, section, title, excerpt }) => {
+            const href = addressOf(chapter.name, section);
             return (
-              <li key={address}>
-                <a href={address} onClick={() => read(address)}>
+              <li key={href}>
+                <a href={href} onClick={() => onNavigate(href)}>
                   {title}
                 </a>
                 {section > 0 && <span className="quiet"> · {chapter.title}</span>}
@@ -43,7 +43,7 @@ export function FoundSections({
           })}
         </ul>
       )}
-      {found.length > 0 && more}
+      {hits.length > 0 && showMore}
     </Panel>
   );
 }

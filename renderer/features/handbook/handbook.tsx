@@ -11,48 +11,56 @@ import { ChapterPage } from './chapter-page.tsx';
 import { chaptersIn, sectionAt } from './chapters.ts';
 import { FoundSections } from './found-sections.tsx';
 
-/** The handbook: its chapters, one of them open, and a search in all of them. Everything is part of the program, so it needs no network. */
+/** The handbook page: the table of contents, the open chapter, and a search. All content is bundled, so it works offline. */
 export function Handbook() {
-  const words = useWords(handbookWords);
+  const messages = useWords(handbookWords);
   const language = useLanguage();
   const route = useRoute();
-  const address = hashOf(route);
-  const { chapter: name, section: aimed } = 'chapter' in route ? route : {};
-  const section = useMemo(() => (typeof aimed === 'string' ? sectionAt(name, aimed) : aimed), [name, aimed]);
+  const href = hashOf(route);
+  const { chapter: name, section: targetSection } = 'chapter' in route ? route : {};
+  const section = useMemo(
+    () => (typeof targetSection === 'string' ? sectionAt(name, targetSection) : targetSection),
+    [name, targetSection],
+  );
   const chapters = useMemo(() => chaptersIn(language), [language]);
-  const [typed, setTyped] = useState('');
-  const searched = useDeferredValue(typed.trim());
-  // What was found is shown until another address is opened, also by the back button. The typed words stay for the next look.
-  const [searchedAt, searchAt] = useState<string | undefined>(undefined);
-  const [asked, setAsked] = useState(0);
-  const read = (chosen: string) => {
-    searchAt(undefined);
-    // the browser does not report that the same address was opened again
-    if (chosen === address) setAsked((times) => times + 1);
+  const [query, setQuery] = useState('');
+  const deferredQuery = useDeferredValue(query.trim());
+  // Results stay until the URL changes, including by the back button. The query is kept for the next search.
+  const [searchedAt, setSearchedAt] = useState<string | undefined>(undefined);
+  const [scrollRequest, setScrollRequest] = useState(0);
+  const handleNavigate = (target: string) => {
+    setSearchedAt(undefined);
+    // the browser fires no event when the same URL is opened again
+    if (target === href) setScrollRequest((times) => times + 1);
   };
-  const open = chapters.find((chapter) => chapter.name === name) ?? chapters[0];
-  if (open === undefined) return null;
-  const isSearching = searched !== '' && searchedAt === address;
+  const openChapter = chapters.find((chapter) => chapter.name === name) ?? chapters[0];
+  if (openChapter === undefined) return null;
+  const isSearching = deferredQuery !== '' && searchedAt === href;
   return (
-    <Screen title={words.title} lead={words.lead}>
+    <Screen title={messages.title} lead={messages.lead}>
       <div className="handbook">
         <div className="contents">
           <TextInput
             type="search"
-            label={words.search}
-            value={typed}
+            label={messages.search}
+            value={query}
             onChange={(event) => {
-              setTyped(event.currentTarget.value);
-              searchAt(address);
+              setQuery(event.currentTarget.value);
+              setSearchedAt(href);
             }}
-            onFocus={() => searchAt(address)}
+            onFocus={() => setSearchedAt(href)}
           />
-          <ChapterList chapters={chapters} open={open} read={read} />
+          <ChapterList chapters={chapters} open={openChapter} read={handleNavigate} />
         </div>
-        {isSearching && <FoundSections chapters={chapters} typed={searched} read={read} />}
-        {/* stays, because a chapter takes the focus when it appears */}
+        {isSearching && <FoundSections chapters={chapters} typed={deferredQuery} read={handleNavigate} />}
+        {/* stays mounted, because a chapter takes the focus on mount */}
         <div hidden={isSearching}>
-          <ChapterPage chapter={open} section={section} asked={asked} addressOf={(to) => linkAddress(chapters, open.name, to)} />
+          <ChapterPage
+            chapter={openChapter}
+            section={section}
+            asked={scrollRequest}
+            addressOf={(to) => linkAddress(chapters, openChapter.name, to)}
+          />
         </div>
       </div>
     </Screen>

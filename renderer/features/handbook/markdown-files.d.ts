@@ -4,7 +4,7 @@ declare module '*.md?raw' {
   export default text;
 }
 
-/** The address of a picture, which the bundler puts beside the script. */
+/** The URL of an image, which the bundler emits beside the script. */
 declare module '*.png' {
   const address: string;
   export default address;

@@ -9,7 +9,7 @@ import nodesZh from '../../../docs/pictures/nodes-zh.png';
 import statusEn from '../../../docs/pictures/status-en.png';
 import statusZh from '../../../docs/pictures/status-zh.png';
 
-/** The pictures that the chapters show, by file. `npm run pictures` takes them anew. */
+/** The URLs of the handbook's screenshots, by file name. `npm run pictures` regenerates them. */
 export const pictureAddresses: Readonly<Record<string, string>> = {
   'confirm-en.png': confirmEn,
   'confirm-zh.png': confirmZh,

@@ -9,8 +9,8 @@ describe('the search in the handbook', () => {
     ['en', 'jumpserver login', 'bastions', 'It takes the host from the login name'],
     ['zh', '停电', 'operations', '计划停电'],
     ['zh', '口令 找回', 'security', '口令'],
-  ] as const)('finds a section in all chapters (%s: %s)', (language, typed, chapter, title) => {
-    const [first] = findSections(chaptersIn(language), typed);
+  ] as const)('finds a section in all chapters (%s: %s)', (language, query, chapter, title) => {
+    const [first] = findSections(chaptersIn(language), query);
     expect(first).toMatchObject({ chapter: { name: chapter }, title });
   });
 
@@ -35,11 +35,11 @@ describe('the search in the handbook', () => {
     ['zh', '升级', '升级'],
     ['zh', '跳板机', '通过堡垒机部署'],
     ['zh', 'VIP', '查看 VIP'],
-  ] as const)('answers a first question with its page (%s: %s)', (language, typed, title) => {
-    expect(findSections(chaptersIn(language), typed)[0]?.title).toBe(title);
+  ] as const)('ranks the right section first for a common query (%s: %s)', (language, query, title) => {
+    expect(findSections(chaptersIn(language), query)[0]?.title).toBe(title);
   });
 
-  test('shows the text around the first typed word', () => {
+  test('shows an excerpt around the first search word', () => {
     const [first] = findSections(chaptersIn('en'), 'evaluated--nowhere');
     expect(first).toBeUndefined();
     const [found] = findSections(chaptersIn('en'), 'snapshot.debian.org');
@@ -47,12 +47,12 @@ describe('the search in the handbook', () => {
   });
 });
 
-test('a link leads to a chapter, a section or the page for messages, and nowhere if its document is not in the window', () => {
+test('a link resolves to a chapter, a section or the troubleshooting page, and to nothing if the UI lacks the document', () => {
   const chapters = chaptersIn('zh');
-  const lead = (to: string) => linkAddress(chapters, 'operations', to);
-  expect(lead('security.zh-CN.md')).toBe('#/handbook/security');
-  expect(lead('packages.md#制作步骤')).toBe('#/handbook/packages/1');
-  expect(lead('#计划停电')).toMatch(/^#\/handbook\/operations\/\d+$/);
-  expect(lead('../troubleshooting.zh-CN.md')).toBe('#/troubleshooting');
-  expect(lead('../bundle.md')).toBeUndefined();
+  const resolve = (to: string) => linkAddress(chapters, 'operations', to);
+  expect(resolve('security.zh-CN.md')).toBe('#/handbook/security');
+  expect(resolve('packages.md#制作步骤')).toBe('#/handbook/packages/1');
+  expect(resolve('#计划停电')).toMatch(/^#\/handbook\/operations\/\d+$/);
+  expect(resolve('../troubleshooting.zh-CN.md')).toBe('#/troubleshooting');
+  expect(resolve('../bundle.md')).toBeUndefined();
 });

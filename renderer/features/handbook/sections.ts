@@ -1,9 +1,9 @@
 import { type Block, blocksOf } from '../../../shared/model/text/markdown.ts';
 
-/** A picture of the window, from docs/pictures. */
+/** A screenshot from docs/pictures. */
 interface Picture {
   readonly file: string;
-  /** What it shows. */
+  /** The alt text. */
   readonly text: string;
 }
 
@@ -28,18 +28,20 @@ export interface Chapter {
 type Line = Extract<Block, { kind: 'paragraph' }>['line'];
 const lineText = (line: Line): string => line.map(({ text }) => text).join('');
 
-/** A paragraph that is only `![text](../pictures/file)`. Other documents have no pictures, so it is read as a sign and a link. */
-function pictureOf(block: Block): Picture | undefined {
-  const [sign, link, ...rest] = block.kind === 'paragraph' ? block.line : [];
+/**
+ * Parses a paragraph that is only `![text](../pictures/file)`. The Markdown parser has no images, so it yields a "!" and a link.
+ */
+function parsePicture(block: Block): Picture | undefined {
+  const [bang, link, ...rest] = block.kind === 'paragraph' ? block.line : [];
   const file = /^\.\.\/pictures\/(.+)/.exec(link?.to ?? '')?.[1];
-  return sign?.text === '!' && link && file !== undefined && rest.length === 0 ? { file, text: link.text } : undefined;
+  return bang?.text === '!' && link && file !== undefined && rest.length === 0 ? { file, text: link.text } : undefined;
 }
 
 /** Splits a chapter at its headings. */
 export function chapterOf(name: string, markdown: string): Chapter {
   const sections: (Section & { readonly pictures: Picture[]; readonly blocks: Block[] })[] = [];
   for (const block of blocksOf(markdown)) {
-    const picture = pictureOf(block);
+    const picture = parsePicture(block);
     if (block.kind === 'heading') sections.push({ title: lineText(block.line), level: block.level, pictures: [], blocks: [] });
     else if (picture) sections.at(-1)?.pictures.push(picture);
     else sections.at(-1)?.blocks.push(block);
@@ -64,7 +66,7 @@ function blockText(block: Block): string {
   }
 }
 
-/** What a link to a heading has after `#`: the same as on GitHub, so that a link works in both places. */
+/** Returns a heading's URL fragment, the same as on GitHub, so that links work in both places. */
 export const anchorOf = (title: string): string =>
   title
     .toLowerCase()

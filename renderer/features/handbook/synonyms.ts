@@ -23,16 +23,18 @@ const groups: readonly (readonly string[])[] = [
   ...Object.values(consolePages).map(({ synonyms = [] }) => synonyms),
 ];
 
-const fillers = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', '如何', '怎么', '怎样']);
+const stopWords = new Set(['a', 'an', 'the', 'to', 'how', 'do', 'i', 'my', '如何', '怎么', '怎样']);
 
 /** Chinese is written without spaces, so a question is also cut at the words above. */
-const chinese = new RegExp(`(${[...groups.flat(), ...fillers].filter((word) => /^\p{Script=Han}+$/u.test(word)).join('|')})`);
+const chineseWordPattern = new RegExp(
+  `(${[...groups.flat(), ...stopWords].filter((word) => /^\p{Script=Han}+$/u.test(word)).join('|')})`,
+);
 
-/** For each typed word, the word itself and then its synonyms. */
-export const termsOf = (typed: string): string[][] =>
-  typed
+/** Splits a query into terms; each term is the word followed by its synonyms. */
+export const termsOf = (query: string): string[][] =>
+  query
     .toLowerCase()
     .split(/[\s?？]+/)
-    .flatMap((word) => word.split(chinese))
-    .filter((word) => word !== '' && !fillers.has(word))
+    .flatMap((word) => word.split(chineseWordPattern))
+    .filter((word) => word !== '' && !stopWords.has(word))
     .map((word) => [word, ...(groups.find((group) => group.includes(word) || group.includes(word.replace(/s$/, ''))) ?? [])]);

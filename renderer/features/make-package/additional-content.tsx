@@ -9,14 +9,14 @@ import { emptySystem, lines, type SystemForm } from './request-form.ts';
 import { PathInput } from './path-input.tsx';
 import type { PartOfForm } from './what-and-where.tsx';
 
-const known = Object.keys(systems);
+const systemIds = Object.keys(systems);
 
 /** Additional content: images, charts, files, OS packages. */
 export function AdditionalContent({ form, change }: PartOfForm) {
-  const words = useWords(makePackage);
-  const list = (field: 'images' | 'charts' | 'files' | 'packages', hint: string) => (
+  const messages = useWords(makePackage);
+  const listInput = (field: 'images' | 'charts' | 'files' | 'packages', hint: string) => (
     <Textarea
-      label={words[field]}
+      label={messages[field]}
       description={hint}
       value={form[field]}
       onChange={(event) => change({ [field]: event.currentTarget.value })}
@@ -25,64 +25,68 @@ export function AdditionalContent({ form, change }: PartOfForm) {
       spellCheck={false}
     />
   );
-  const replace = (at: number, system: SystemForm | undefined) =>
-    change({ systems: form.systems.flatMap((one, i) => (i === at ? (system ?? []) : one)) });
-  const labelOf = (id: string) => {
-    const { name = id, proven = false } = systems[id] ?? {};
-    return proven ? name : `${name} (${words.unproven})`;
+  const replace = (index: number, system: SystemForm | undefined) =>
+    change({ systems: form.systems.flatMap((one, i) => (i === index ? (system ?? []) : one)) });
+  const systemLabel = (id: string) => {
+    const { name = id, proven: isTested = false } = systems[id] ?? {};
+    return isTested ? name : `${name} (${messages.unproven})`;
   };
-  const unused = known.filter((name) => !form.systems.some(({ system }) => system === name));
+  const unused = systemIds.filter((name) => !form.systems.some(({ system }) => system === name));
   return (
-    <Panel title={words.more}>
+    <Panel title={messages.more}>
       <div className="stack">
-        {list('images', words.imagesHint)}
-        {list('charts', words.pathsHint)}
-        {list('files', words.pathsHint)}
-        {list('packages', words.packagesHint)}
-        {form.systems.map((system, at) => (
+        {listInput('images', messages.imagesHint)}
+        {listInput('charts', messages.pathsHint)}
+        {listInput('files', messages.pathsHint)}
+        {listInput('packages', messages.packagesHint)}
+        {form.systems.map((system, index) => (
           <fieldset key={system.system} className="stack system">
             <legend className="label">
               {system.system}
-              <CloseButton size="xs" aria-label={words.systemRemove(system.system)} onClick={() => replace(at, undefined)} />
+              <CloseButton
+                size="xs"
+                aria-label={messages.systemRemove(system.system)}
+                onClick={() => replace(index, undefined)}
+              />
             </legend>
             <Select
-              label={words.system}
+              label={messages.system}
               value={system.system}
-              data={[system.system, ...unused].map((value) => ({ value, label: labelOf(value) }))}
-              onChange={(value) => value !== null && replace(at, { ...system, system: value })}
+              data={[system.system, ...unused].map((value) => ({ value, label: systemLabel(value) }))}
+              onChange={(value) => value !== null && replace(index, { ...system, system: value })}
             />
             <Textarea
-              label={words.repositories}
-              description={words.repositoriesHint}
+              label={messages.repositories}
+              description={messages.repositoriesHint}
               value={system.repositories}
-              onChange={(event) => replace(at, { ...system, repositories: event.currentTarget.value })}
+              onChange={(event) => replace(index, { ...system, repositories: event.currentTarget.value })}
               autosize
               minRows={1}
               spellCheck={false}
             />
             <div>
               <BrowseButton
-                title={words.isoChoose}
+                title={messages.isoChoose}
                 wanted="file"
-                choose={(path) => replace(at, { ...system, repositories: [...lines(system.repositories), path].join('\n') })}
+                choose={(path) => replace(index, { ...system, repositories: [...lines(system.repositories), path].join('\n') })}
                 size="compact-sm"
               >
-                {words.isoAdd}
+                {messages.isoAdd}
               </BrowseButton>
             </div>
             <PathInput
-              label={words.repositoryKeys}
+              label={messages.repositoryKeys}
               wanted="file"
               value={system.keys}
-              change={(keys) => replace(at, { ...system, keys })}
+              change={(keys) => replace(index, { ...system, keys })}
             />
             {lines(system.repositories).some((text) => readRepository(text)?.kind === 'iso') && (
               <PathInput
-                label={words.isoSums}
-                description={words.isoSumsHint}
+                label={messages.isoSums}
+                description={messages.isoSumsHint}
                 wanted="file"
                 value={system.isoSums}
-                change={(isoSums) => replace(at, { ...system, isoSums })}
+                change={(isoSums) => replace(index, { ...system, isoSums })}
               />
             )}
           </fieldset>
@@ -93,7 +97,7 @@ export function AdditionalContent({ form, change }: PartOfForm) {
             disabled={unused.length === 0}
             onClick={() => change({ systems: [...form.systems, emptySystem(unused[0] ?? '')] })}
           >
-            {words.systemAdd}
+            {messages.systemAdd}
           </Button>
         </div>
       </div>

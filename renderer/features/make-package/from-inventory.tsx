@@ -12,7 +12,7 @@ import { makePackage } from '../../locales/make-package.ts';
 import { forInventory, type RequestForm } from './request-form.ts';
 
 /** In bytes; the inventory of thousands of hosts is smaller. */
-const largestFile = 8_000_000;
+const maxFileSize = 8_000_000;
 
 /** Fills in the form from the inventory that a survey wrote at the site. */
 export function FromInventory({
@@ -22,32 +22,34 @@ export function FromInventory({
   readonly form: RequestForm;
   readonly change: (change: Partial<RequestForm>) => void;
 }) {
-  const words = useWords(makePackage);
-  const [taken, setTaken] = useState<Inventory | undefined>(undefined);
-  const take = useAction(async (_, signal, given: File) => {
-    setTaken(undefined);
-    if (given.size > largestFile)
-      throw new ProblemError(problem('doctor.inventory-unusable', { path: given.name, reason: `${given.size} bytes` }));
-    const inventory = parseInventory(await given.text(), given.name);
+  const messages = useWords(makePackage);
+  const [loaded, setLoaded] = useState<Inventory | undefined>(undefined);
+  const load = useAction(async (_, signal, file: File) => {
+    setLoaded(undefined);
+    if (file.size > maxFileSize)
+      throw new ProblemError(problem('doctor.inventory-unusable', { path: file.name, reason: `${file.size} bytes` }));
+    const inventory = parseInventory(await file.text(), file.name);
     if (signal.aborted) return;
     change(forInventory(inventory));
-    setTaken(inventory);
+    setLoaded(inventory);
   });
-  const { choose, input } = useChooseFile({ label: words.inventory, accept: '.json', take: take.run });
-  // the request has no hosts, so the engine cannot tell this
-  const unmet = componentsNamed(form.network, form.addOns).flatMap(
-    (one) => taken?.hosts.flatMap((host) => unmetByHost(one, host)) ?? [],
+  const { choose, input } = useChooseFile({ label: messages.inventory, accept: '.json', take: load.run });
+  // the build request has no hosts, so the engine cannot check this
+  const unmetRequirements = componentsNamed(form.network, form.addOns).flatMap(
+    (component) => loaded?.hosts.flatMap((host) => unmetByHost(component, host)) ?? [],
   );
   return (
     <div className="from-inventory">
-      <Button variant="default" onClick={choose} loading={take.busy}>
-        {words.inventory}
+      <Button variant="default" onClick={choose} loading={load.busy}>
+        {messages.inventory}
       </Button>
       {input}
       <span className="quiet" role="status">
-        {taken === undefined ? words.inventoryHint : words.inventoryTaken(taken.hosts.length, systemsOf(taken.hosts).join(', '))}
+        {loaded === undefined
+          ? messages.inventoryHint
+          : messages.inventoryLoaded(loaded.hosts.length, systemsOf(loaded.hosts).join(', '))}
       </span>
-      <ProblemList problems={[...take.problems, ...unmet]} />
+      <ProblemList problems={[...load.problems, ...unmetRequirements]} />
     </div>
   );
 }

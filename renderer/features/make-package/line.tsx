@@ -13,16 +13,16 @@ import type { PartOfForm } from './what-and-where.tsx';
 
 /** Mirrors, the proxy, and logins, which are only kept in the engine's memory. */
 export function Line({ form, change }: PartOfForm) {
-  const words = useWords(makePackage);
+  const messages = useWords(makePackage);
   const { mirror, proxy } = faultsIn(form);
   return (
-    <Panel title={words.line}>
+    <Panel title={messages.downloads}>
       <div className="stack">
         <Textarea
-          label={words.mirrors}
-          description={words.mirrorsHint}
+          label={messages.mirrors}
+          description={messages.mirrorsHint}
           value={form.mirrors}
-          error={mirror === undefined ? undefined : words.mirrorWrong(mirror)}
+          error={mirror === undefined ? undefined : messages.mirrorInvalid(mirror)}
           onChange={(event) => change({ mirrors: event.currentTarget.value })}
           autosize
           minRows={2}
@@ -35,13 +35,13 @@ export function Line({ form, change }: PartOfForm) {
             variant="default"
             onClick={() => change({ mirrors: withChinaMirrors(lines(form.mirrors)).join('\n') })}
           >
-            {words.china}
+            {messages.china}
           </Button>
-          <small className="quiet">{words.chinaHint}</small>
+          <small className="quiet">{messages.chinaHint}</small>
         </div>
         <Textarea
-          label={words.programSums}
-          description={words.programSumsHint}
+          label={messages.programSums}
+          description={messages.programSumsHint}
           value={form.programSums}
           onChange={(event) => change({ programSums: event.currentTarget.value })}
           autosize
@@ -49,11 +49,11 @@ export function Line({ form, change }: PartOfForm) {
           className="typed"
         />
         <TextInput
-          label={words.proxy}
-          description={words.proxyHint}
+          label={messages.proxy}
+          description={messages.proxyHint}
           placeholder="http://proxy.example.com:3128"
           value={form.proxy}
-          error={proxy ? words.proxyWrong : undefined}
+          error={proxy ? messages.proxyInvalid : undefined}
           onChange={(event) => change({ proxy: event.currentTarget.value })}
         />
         <Logins />
@@ -63,37 +63,37 @@ export function Line({ form, change }: PartOfForm) {
 }
 
 function Logins() {
-  const words = useWords(makePackage);
-  const [hosts, again] = useCall('logins', (engine, signal) => engine['making.logins']({}, signal));
-  const [typed, setTyped] = useState({ host: '', user: '', secret: '' });
-  const keep = useAction(async (engine, signal) => {
-    const { host, user, secret } = typed;
+  const messages = useWords(makePackage);
+  const [hosts, refetch] = useCall('logins', (engine, signal) => engine['making.logins']({}, signal));
+  const [fields, setFields] = useState({ host: '', user: '', secret: '' });
+  const saveLogin = useAction(async (engine, signal) => {
+    const { host, user, secret } = fields;
     const login = user.trim() === '' ? { token: secret } : { user: user.trim(), password: secret };
     await engine['making.login']({ host: host.trim(), login }, signal);
-    setTyped({ host: '', user: '', secret: '' });
-    again();
+    setFields({ host: '', user: '', secret: '' });
+    refetch();
   });
-  const forget = useAction(async (engine, signal, host: string) => {
+  const removeLogin = useAction(async (engine, signal, host: string) => {
     await engine['making.forgetLogin']({ host }, signal);
-    again();
+    refetch();
   });
-  const submit = (event: SubmitEvent) => {
+  const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
-    keep.run();
+    saveLogin.run();
   };
   return (
-    <form className="stack" onSubmit={submit} aria-label={words.logins}>
+    <form className="stack" onSubmit={handleSubmit} aria-label={messages.logins}>
       <div>
-        <strong>{words.logins}</strong> <span className="quiet">{words.loginsHint}</span>
+        <strong>{messages.logins}</strong> <span className="quiet">{messages.loginsHint}</span>
       </div>
-      <Answer of={hosts} again={again}>
-        {(known) =>
-          known.length === 0 ? null : (
+      <Answer of={hosts} again={refetch}>
+        {(savedHosts) =>
+          savedHosts.length === 0 ? null : (
             <ul className="chips">
-              {known.map((host) => (
+              {savedHosts.map((host) => (
                 <li key={host} className="chip">
                   <span className="mono">{host}</span>
-                  <CloseButton size="xs" aria-label={words.loginForget(host)} onClick={() => forget.run(host)} />
+                  <CloseButton size="xs" aria-label={messages.loginForget(host)} onClick={() => removeLogin.run(host)} />
                 </li>
               ))}
             </ul>
@@ -102,28 +102,33 @@ function Logins() {
       </Answer>
       <div className="fields">
         <TextInput
-          label={words.loginHost}
-          value={typed.host}
-          onChange={(event) => setTyped({ ...typed, host: event.currentTarget.value })}
+          label={messages.loginHost}
+          value={fields.host}
+          onChange={(event) => setFields({ ...fields, host: event.currentTarget.value })}
         />
         <TextInput
-          label={words.loginUser}
-          value={typed.user}
-          onChange={(event) => setTyped({ ...typed, user: event.currentTarget.value })}
+          label={messages.loginUser}
+          value={fields.user}
+          onChange={(event) => setFields({ ...fields, user: event.currentTarget.value })}
         />
         <PasswordInput
-          label={words.loginSecret}
-          value={typed.secret}
-          onChange={(event) => setTyped({ ...typed, secret: event.currentTarget.value })}
+          label={messages.loginSecret}
+          value={fields.secret}
+          onChange={(event) => setFields({ ...fields, secret: event.currentTarget.value })}
           autoComplete="off"
         />
       </div>
       <div>
-        <Button type="submit" variant="default" disabled={typed.host.trim() === '' || typed.secret === ''} loading={keep.busy}>
-          {words.loginKeep}
+        <Button
+          type="submit"
+          variant="default"
+          disabled={fields.host.trim() === '' || fields.secret === ''}
+          loading={saveLogin.busy}
+        >
+          {messages.loginSave}
         </Button>
       </div>
-      <ProblemList problems={[...keep.problems, ...forget.problems]} />
+      <ProblemList problems={[...saveLogin.problems, ...removeLogin.problems]} />
     </form>
   );
 }

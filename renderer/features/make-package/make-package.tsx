@@ -20,47 +20,47 @@ import { What, Where } from './what-and-where.tsx';
 
 /** Builds a bundle on a machine with internet: the form, the progress and the result. An interrupted build is shown again. */
 export function MakeBundle() {
-  const words = useWords(makePackage);
-  const [round, setRound] = useState(1);
-  const [making, setMaking] = useState<BuildProgress | undefined>(undefined);
-  const followed = useStream(`making ${round}`, (engine, signal) => engine['making.follow']({}, signal), setMaking);
-  const again = () => setRound((n) => n + 1);
-  const [another, setAnother] = useState(false);
-  const begun = () => {
-    setAnother(false);
-    setMaking(undefined);
-    again();
+  const messages = useWords(makePackage);
+  const [attempt, setAttempt] = useState(1);
+  const [build, setBuild] = useState<BuildProgress | undefined>(undefined);
+  const stream = useStream(`making ${attempt}`, (engine, signal) => engine['making.follow']({}, signal), setBuild);
+  const resubscribe = () => setAttempt((n) => n + 1);
+  const [isBuildingAnother, setBuildingAnother] = useState(false);
+  const onStarted = () => {
+    setBuildingAnother(false);
+    setBuild(undefined);
+    resubscribe();
   };
-  if (followed.state === 'failed')
+  if (stream.state === 'failed')
     return (
-      <Screen title={words.title}>
-        <ProblemList problems={followed.problems} retry={again} />
+      <Screen title={messages.title}>
+        <ProblemList problems={stream.problems} retry={resubscribe} />
       </Screen>
     );
-  if (making === undefined)
+  if (build === undefined)
     return (
-      <Screen title={words.title} lead={words.lead}>
+      <Screen title={messages.title} lead={messages.lead}>
         <Loading />
       </Screen>
     );
-  if (making.state === 'going-on') return <Watching making={making} />;
-  if (making.state === 'finished' && making.built && !another)
+  if (build.state === 'going-on') return <RunningBuild making={build} />;
+  if (build.state === 'finished' && build.built && !isBuildingAnother)
     return (
       <Screen
-        title={words.title}
+        title={messages.title}
         actions={
           <>
             <Back />
-            <Button variant="default" onClick={() => setAnother(true)}>
-              {words.another}
+            <Button variant="default" onClick={() => setBuildingAnother(true)}>
+              {messages.another}
             </Button>
           </>
         }
       >
-        <Finished built={making.built} />
+        <Finished built={build.built} />
       </Screen>
     );
-  return <Ordering key={round} making={making} begun={begun} />;
+  return <BuildForm key={attempt} making={build} begun={onStarted} />;
 }
 
 const Back = () => (
@@ -69,77 +69,80 @@ const Back = () => (
   </Button>
 );
 
-function Watching({ making }: { readonly making: BuildProgress }) {
-  const words = useWords(makePackage);
+function RunningBuild({ making: build }: { readonly making: BuildProgress }) {
+  const messages = useWords(makePackage);
   const stop = useAction(async (engine, signal) => {
     await engine['making.cancel']({}, signal);
   });
   return (
     <Screen
-      title={words.title}
-      lead={words.lead}
+      title={messages.title}
+      lead={messages.lead}
       actions={
         <Button variant="default" onClick={() => stop.run()} loading={stop.busy}>
-          {words.stop}
+          {messages.stop}
         </Button>
       }
     >
-      <BuildInProgress making={making} />
+      <BuildInProgress making={build} />
       <ProblemList problems={stop.problems} />
     </Screen>
   );
 }
 
-/** What was typed, for who leaves the page and comes back; not beyond the window, since an address may contain a password. */
-const typed = createStore<{ readonly form?: RequestForm }>(() => ({}));
+/** Keeps the form while the user visits other pages. It is never persisted, since a URL may contain a password. */
+const formStore = createStore<{ readonly form?: RequestForm }>(() => ({}));
 
-/** A rule of thumb for the programs and images of one architecture, and a modest line. Only the sources know the exact size. */
-const usual = { bytes: 600e6, mbits: 20 };
+/**
+ * Estimates: the size of one architecture's binaries and images, and a modest bandwidth. The exact size is unknown until the
+ * sources are queried.
+ */
+const estimate = { bytes: 600e6, mbits: 20 };
 
-function Ordering({ making, begun }: { readonly making: BuildProgress; readonly begun: () => void }) {
-  const words = useWords(makePackage);
-  const form = useStore(typed, (state) => state.form) ?? (making.order ? formOf(making.order) : emptyForm);
-  const change = (difference: Partial<RequestForm>) =>
-    typed.setState(({ form: before = form }) => ({ form: { ...before, ...difference } }));
-  const made = requestOf(form);
+function BuildForm({ making: build, begun: onStarted }: { readonly making: BuildProgress; readonly begun: () => void }) {
+  const messages = useWords(makePackage);
+  const form = useStore(formStore, (state) => state.form) ?? (build.order ? formOf(build.order) : emptyForm);
+  const change = (patch: Partial<RequestForm>) =>
+    formStore.setState(({ form: before = form }) => ({ form: { ...before, ...patch } }));
+  const parsed = requestOf(form);
   const start = useAction(async (engine, signal) => {
-    if (!('order' in made)) return;
-    await engine['making.start'](made.order, signal);
-    typed.setState({}, true);
-    begun();
+    if (!('order' in parsed)) return;
+    await engine['making.start'](parsed.order, signal);
+    formStore.setState({}, true);
+    onStarted();
   });
   const language = useLanguage();
-  const size = usual.bytes * form.archs.length;
-  const minutes = Math.ceil((size * 8) / (usual.mbits * 1e6) / 60);
-  const goesOn = ['interrupted', 'cancelled', 'failed'].includes(making.state);
+  const size = estimate.bytes * form.archs.length;
+  const minutes = Math.ceil((size * 8) / (estimate.mbits * 1e6) / 60);
+  const canResume = ['interrupted', 'cancelled', 'failed'].includes(build.state);
   return (
     <Screen
-      title={words.title}
-      lead={words.lead}
-      why={'lacks' in made ? words.why[made.lacks] : words.estimate(bytes(size, language), minutes, usual.mbits)}
+      title={messages.title}
+      lead={messages.lead}
+      why={'lacks' in parsed ? messages.why[parsed.lacks] : messages.estimate(bytes(size, language), minutes, estimate.mbits)}
       actions={
         <>
           <Back />
-          <Button disabled={'lacks' in made} loading={start.busy} onClick={() => start.run()}>
-            {goesOn ? words.again : words.make}
+          <Button disabled={'lacks' in parsed} loading={start.busy} onClick={() => start.run()}>
+            {canResume ? messages.resume : messages.make}
           </Button>
         </>
       }
     >
-      {making.state === 'interrupted' && (
+      {build.state === 'interrupted' && (
         <div className="banner warn" role="status">
           <div>
-            <strong>{words.interrupted}</strong>
-            <p>{words.interruptedLead(making.order?.out ?? '')}</p>
+            <strong>{messages.interrupted}</strong>
+            <p>{messages.interruptedLead(build.order?.out ?? '')}</p>
           </div>
         </div>
       )}
-      {making.state === 'cancelled' && (
+      {build.state === 'cancelled' && (
         <div className="banner" role="status">
-          <strong>{words.cancelled}</strong>
+          <strong>{messages.cancelled}</strong>
         </div>
       )}
-      <ProblemList problems={[...making.problems, ...start.problems]} />
+      <ProblemList problems={[...build.problems, ...start.problems]} />
       <What form={form} change={change} />
       <Where form={form} change={change} />
       <Line form={form} change={change} />

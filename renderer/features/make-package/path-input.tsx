@@ -8,27 +8,27 @@ export function PathInput({
   label,
   description,
   value,
-  wanted,
-  choose,
+  wanted: target,
+  choose: mapSelected,
   change,
 }: {
   readonly label: string;
   readonly description?: string | undefined;
   readonly value: string;
   readonly wanted: Wanted;
-  /** Changes a chosen path; a typed one stays unchanged. */
+  /** Transforms a path selected in the dialog; a typed path is used as it is. */
   readonly choose?: (path: string) => string;
   readonly change: (path: string) => void;
 }) {
-  const words = useWords(shared);
+  const messages = useWords(shared);
   return (
     <div className="path-field">
       <TextInput label={label} description={description} value={value} onChange={(event) => change(event.currentTarget.value)} />
       <BrowseButton
         title={label}
-        wanted={wanted}
-        choose={(path) => change(choose ? choose(path) : path)}
-        aria-label={`${label}: ${words.browse}`}
+        wanted={target}
+        choose={(path) => change(mapSelected ? mapSelected(path) : path)}
+        aria-label={`${label}: ${messages.browse}`}
       />
     </div>
   );

@@ -9,50 +9,51 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
 
 /** The progress of a build. */
-export function BuildInProgress({ making }: { readonly making: BuildProgress }) {
-  const words = useWords(makePackage);
+export function BuildInProgress({ making: build }: { readonly making: BuildProgress }) {
+  const messages = useWords(makePackage);
   const language = useLanguage();
-  const { stage = 'resolve', done, total, rate, left } = making;
-  const counted = total > 0;
+  const { stage = 'resolve', done, total, rate, left: secondsLeft } = build;
+  const hasTotal = total > 0;
   return (
     <div className="banner run verification" role="status">
-      <strong>{words.stages[stage]}</strong>
-      <span className="mono quiet">{making.order?.out}</span>
+      <strong>{messages.stages[stage]}</strong>
+      <span className="mono quiet">{build.order?.out}</span>
       <span className="number">
         {[
-          ...(counted ? [words.progress(bytes(done, language), bytes(total, language))] : []),
-          ...(rate > 0 ? [words.rate(bytes(rate, language))] : []),
-          ...(left === undefined ? [] : [words.left(span(left * 1000, language))]),
+          ...(hasTotal ? [messages.progress(bytes(done, language), bytes(total, language))] : []),
+          ...(rate > 0 ? [messages.rate(bytes(rate, language))] : []),
+          ...(secondsLeft === undefined ? [] : [messages.left(span(secondsLeft * 1000, language))]),
         ].join(' · ')}
       </span>
-      <Progress value={counted ? (done / total) * 100 : 0} aria-label={words.stages[stage]} transitionDuration={0} />
+      <Progress value={hasTotal ? (done / total) * 100 : 0} aria-label={messages.stages[stage]} transitionDuration={0} />
     </div>
   );
 }
 
-/** The finished bundle: its path, what it took, and what the build doubts. */
+/** The result of a build: its files, download statistics and warnings. */
 export function Finished({ built }: { readonly built: NonNullable<BuildProgress['built']> }) {
-  const words = useWords(makePackage);
+  const messages = useWords(makePackage);
   const language = useLanguage();
   // an earlier Barque stored only the unread charts
-  const { contents = [], doubts = (built.unread ?? []).map(({ chart }) => problem('build.helm-missing', { chart })) } = built;
+  const { contents = [], doubts: warnings = (built.unread ?? []).map(({ chart }) => problem('build.helm-missing', { chart })) } =
+    built;
   const facts: readonly (readonly [string, string])[] = [
-    [words.parts, number(built.parts, language)],
-    [words.fetched, bytes(built.fetched, language)],
-    [words.present, bytes(built.present, language)],
+    [messages.parts, number(built.parts, language)],
+    [messages.fetched, bytes(built.fetched, language)],
+    [messages.cached, bytes(built.present, language)],
   ];
   return (
     <>
       <div className="banner ok" role="status">
         <div>
-          <strong>{words.finished}</strong>
-          <p>{words.carry}</p>
+          <strong>{messages.finished}</strong>
+          <p>{messages.nextStep}</p>
         </div>
       </div>
-      {doubts.map((doubt) => (
-        <ProblemCard key={JSON.stringify(doubt)} problem={doubt} severity="warning" />
+      {warnings.map((warning) => (
+        <ProblemCard key={JSON.stringify(warning)} problem={warning} severity="warning" />
       ))}
-      <Panel title={words.madeFiles}>
+      <Panel title={messages.outputFiles}>
         <div className="stack">
           <Commands lines={built.files} />
           <dl className="facts">
@@ -66,24 +67,24 @@ export function Finished({ built }: { readonly built: NonNullable<BuildProgress[
         </div>
       </Panel>
       {contents.length > 0 && (
-        <Panel title={words.contents}>
+        <Panel title={messages.contents}>
           <div className="stack">
             {contents.map(({ kind, name, images }) => (
               <div key={`${kind} ${name}`} className="stack">
-                <strong>{kind === 'file' ? words.plainFile(name) : words.withImages(name, images.length)}</strong>
+                <strong>{kind === 'file' ? messages.plainFile(name) : messages.withImages(name, images.length)}</strong>
                 {images.length > 0 && <Commands lines={images} />}
               </div>
             ))}
           </div>
         </Panel>
       )}
-      <Panel title={words.signedBy}>
+      <Panel title={messages.signedBy}>
         {built.signer === undefined ? (
-          <p className="quiet">{words.unsigned}</p>
+          <p className="quiet">{messages.unsigned}</p>
         ) : (
           <div className="stack">
             <Commands lines={[built.signer]} />
-            <p className="quiet">{words.tellKey}</p>
+            <p className="quiet">{messages.shareKeyHint}</p>
           </div>
         )}
       </Panel>

@@ -14,8 +14,8 @@ const filled: RequestForm = {
 };
 
 test('the form is converted into a request, with one list entry for each line', () => {
-  const made = requestOf(filled);
-  expect(made).toMatchObject({
+  const result = requestOf(filled);
+  expect(result).toMatchObject({
     order: {
       out: '/media/site.barque',
       mirrors: ['registry.k8s.io=mirror.example.com/k8s', 'ghcr.io=http://127.0.0.1:5000'],
@@ -28,13 +28,13 @@ test('the form is converted into a request, with one list entry for each line', 
 test('a request is converted back into the same form', () => {
   const dvd = { ...debian, repositories: '/media/debian-12-DVD-1.iso', isoSums: '/media/SHA256SUMS' };
   for (const systems of [[debian], [dvd]]) {
-    const made = requestOf({ ...filled, systems });
-    if (!('order' in made)) throw new Error(made.lacks);
-    expect(requestOf(formOf(made.order))).toEqual(made);
+    const result = requestOf({ ...filled, systems });
+    if (!('order' in result)) throw new Error(result.lacks);
+    expect(requestOf(formOf(result.order))).toEqual(result);
   }
 });
 
-test('packages from an ISO image need no keys, those from the network do', () => {
+test('OS packages need signing keys if they come from the network, but not from an ISO image', () => {
   const dvd = { ...emptySystem('debian12'), repositories: '/media/a.iso\n/media/b.iso', isoSums: '/media/SHA256SUMS' };
   expect(requestOf({ ...filled, systems: [dvd] })).toMatchObject({
     order: { systems: [{ repositories: ['/media/a.iso', '/media/b.iso'], isoSums: ['/media/SHA256SUMS'] }] },
@@ -48,21 +48,24 @@ test.each([
   ['no architecture', { archs: [] }, 'archs'],
   ['packages without a system', { systems: [] }, 'systems'],
   ['packages without the keys of their repositories', { systems: [{ ...debian, keys: '' }] }, 'systems'],
-  ['a package of an impossible name', { packages: 'a b' }, 'order'],
-] as const)('with %s the form says what is missing', (_, change: Partial<RequestForm>, lacks) => {
-  expect(requestOf({ ...filled, ...change })).toEqual({ lacks });
+  ['an invalid package name', { packages: 'a b' }, 'order'],
+] as const)('with %s, the form reports what is missing', (_, change: Partial<RequestForm>, missing) => {
+  expect(requestOf({ ...filled, ...change })).toEqual({ lacks: missing });
 });
 
 test('the inventory of a site fills in the form; its systems are used only if it requests packages', () => {
   const host = { name: 'a', arch: 'arm64', os: { id: 'rocky', version: '9.4' }, kernel: '5.14', cgroup: 'v2' as const };
   const inventory = { schema: 'barque-inventory/v1' as const, kubernetes: '1.34.4', network: 'flannel' as const, packages: [] };
-  const found = { ...inventory, hosts: [host, { ...host, name: 'b', arch: 'amd64' }, { ...host, name: 'c', arch: 'mips' }] };
-  expect(forInventory(found)).toEqual({ kubernetes: '1.34.4', network: 'flannel', archs: ['amd64', 'arm64'] });
-  expect(forInventory({ ...found, packages: ['chrony'] })).toMatchObject({
+  const siteInventory = {
+    ...inventory,
+    hosts: [host, { ...host, name: 'b', arch: 'amd64' }, { ...host, name: 'c', arch: 'mips' }],
+  };
+  expect(forInventory(siteInventory)).toEqual({ kubernetes: '1.34.4', network: 'flannel', archs: ['amd64', 'arm64'] });
+  expect(forInventory({ ...siteInventory, packages: ['chrony'] })).toMatchObject({
     packages: 'chrony',
     systems: [{ system: 'rocky9', repositories: '', keys: '' }],
   });
-  const form = { ...filled, ...forInventory({ ...found, packages: ['chrony', 'rocky9/socat'] }) };
+  const form = { ...filled, ...forInventory({ ...siteInventory, packages: ['chrony', 'rocky9/socat'] }) };
   expect(requestOf(form)).toEqual({ lacks: 'systems' });
 });
 
@@ -71,8 +74,8 @@ test('the newest version is selected by default', () => {
   expect(versions()[0]?.localeCompare(versions()[1] ?? '', 'en', { numeric: true })).toBe(1);
 });
 
-test('a version, a proxy and a rule for a mirror that are none are faults of their fields', () => {
+test('an invalid version, proxy or mirror rule is reported on its field', () => {
   expect(faultsIn(emptyForm)).toEqual({ kubernetes: false, proxy: false, mirror: undefined });
-  const typed = { kubernetes: 'latest', proxy: 'no proxy', mirrors: 'docker.io=hub.example.com\nquay.io' };
-  expect(faultsIn(typed)).toEqual({ kubernetes: true, proxy: true, mirror: 'quay.io' });
+  const invalid = { kubernetes: 'latest', proxy: 'no proxy', mirrors: 'docker.io=hub.example.com\nquay.io' };
+  expect(faultsIn(invalid)).toEqual({ kubernetes: true, proxy: true, mirror: 'quay.io' });
 });

@@ -11,10 +11,10 @@ import type { Arch } from '../../../shared/model/scalars.ts';
 /** The form fields for a system whose packages are included. */
 export interface SystemForm {
   readonly system: string;
-  /** One a line. */
+  /** One per line. */
   readonly repositories: string;
   readonly keys: string;
-  /** One a line. */
+  /** One per line. */
   readonly isoSums: string;
 }
 
@@ -80,27 +80,27 @@ export const lines = (text: string): string[] =>
     .filter((line) => line !== '');
 
 /** Repositories on the network are signed. An ISO image is verified with its checksum, or with keys if it is signed. */
-const lacksKeys = ({ keys, repositories }: SystemForm): boolean => {
-  const named = lines(repositories);
-  return keys.trim() === '' && (named.length === 0 || named.some((text) => readRepository(text)?.kind !== 'iso'));
+const isMissingKeys = ({ keys, repositories }: SystemForm): boolean => {
+  const entries = lines(repositories);
+  return keys.trim() === '' && (entries.length === 0 || entries.some((text) => readRepository(text)?.kind !== 'iso'));
 };
 
-/** What is typed wrongly: the version, the proxy, and the first rule for mirrors that is none. */
+/** Validates the version and the proxy, and finds the first invalid mirror rule. */
 export const faultsIn = ({ kubernetes, proxy, mirrors }: Pick<RequestForm, 'kubernetes' | 'proxy' | 'mirrors'>) => ({
   kubernetes: !bundleRequest.shape.kubernetes.safeParse(kubernetes.trim()).success,
   proxy: proxy.trim() !== '' && !bundleRequest.shape.proxy.safeParse(proxy.trim()).success,
   mirror: lines(mirrors).find((rule) => !mirrorRule.test(rule)),
 });
 
-/** The request in the form. */
+/** Converts the form into a build request, or reports what is missing. */
 export function requestOf(form: RequestForm): { readonly order: BundleRequest } | { readonly lacks: Lack } {
   const { out, key, split, systems, packages, mirrors, proxy, images, charts, files, archs, kubernetes, network, registry } =
     form;
   if (archs.length === 0) return { lacks: 'archs' };
   if (out.trim() === '') return { lacks: 'out' };
   if (network === 'manifest' && lines(files).length === 0) return { lacks: 'manifest' };
-  const wanted = lines(packages.replaceAll(',', '\n'));
-  if (wanted.length > 0 && (systems.length === 0 || systems.some(lacksKeys))) return { lacks: 'systems' };
+  const packageNames = lines(packages.replaceAll(',', '\n'));
+  if (packageNames.length > 0 && (systems.length === 0 || systems.some(isMissingKeys))) return { lacks: 'systems' };
   if (faultsIn(form).mirror !== undefined) return { lacks: 'order' };
   const size = splitSizes[split];
   const { data } = bundleRequest.safeParse({
@@ -113,7 +113,7 @@ export function requestOf(form: RequestForm): { readonly order: BundleRequest } 
     images: lines(images),
     charts: lines(charts),
     files: lines(files),
-    packages: wanted,
+    packages: packageNames,
     systems: systems.map(({ system, repositories, keys, isoSums }) => ({
       system,
       repositories: lines(repositories),
@@ -141,28 +141,28 @@ export const forInventory = ({ kubernetes, network, packages, hosts }: Inventory
   }),
 });
 
-/** The form for an existing request. */
+/** Converts a build request back into the form. */
 export function formOf({ split, key, systems, proxy = '', ...request }: BundleRequest): RequestForm {
-  const text = (entries: readonly string[]) => entries.join('\n');
+  const joinLines = (entries: readonly string[]) => entries.join('\n');
   const { images, charts, files, packages, mirrors, ...rest } = request;
   return {
     ...rest,
     from: request.from ?? '',
     addOns: request.addOns ?? [],
-    images: text(images),
-    charts: text(charts),
-    files: text(files),
-    packages: text(packages),
-    mirrors: text(mirrors),
-    programSums: text(request.programSums ?? []),
+    images: joinLines(images),
+    charts: joinLines(charts),
+    files: joinLines(files),
+    packages: joinLines(packages),
+    mirrors: joinLines(mirrors),
+    programSums: joinLines(request.programSums ?? []),
     proxy,
     split: split === undefined ? 'whole' : split === splitSizes.cd ? 'cd' : 'fat32',
     key: key ?? '',
     systems: systems.map(({ system, repositories, keys: signers = '', isoSums = [] }) => ({
       system,
-      repositories: text(repositories),
+      repositories: joinLines(repositories),
       keys: signers,
-      isoSums: text(isoSums),
+      isoSums: joinLines(isoSums),
     })),
   };
 }

@@ -10,47 +10,46 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { makePackage } from '../../locales/make-package.ts';
 import { FromInventory } from './from-inventory.tsx';
-import type { RequestForm } from './request-form.ts';
-import { faultsIn, splitSizes, versions } from './request-form.ts';
+import { faultsIn, splitSizes, versions, type RequestForm } from './request-form.ts';
 import { PathInput } from './path-input.tsx';
 
-/** A part of the form, with a function that changes some of its fields. */
+/** The props of a form section: the form, and a function that updates some of its fields. */
 export interface PartOfForm {
   readonly form: RequestForm;
   readonly change: (change: Partial<RequestForm>) => void;
 }
 
-/** The cluster that the bundle is for. */
+/** The form section for the cluster that the bundle targets. */
 export function What({ form, change }: PartOfForm) {
-  const words = useWords(makePackage);
+  const messages = useWords(makePackage);
   const language = useLanguage();
-  const archs = useId();
+  const archsLabelId = useId();
   return (
-    <Panel title={words.what}>
+    <Panel title={messages.target}>
       <FromInventory form={form} change={change} />
       <div className="fields">
         <div className="stack">
           <Autocomplete
-            label={words.kubernetes}
-            description={words.kubernetesHint}
+            label={messages.kubernetes}
+            description={messages.kubernetesHint}
             data={versions()}
             value={form.kubernetes}
-            error={faultsIn(form).kubernetes ? words.kubernetesWrong : undefined}
+            error={faultsIn(form).kubernetes ? messages.kubernetesInvalid : undefined}
             onChange={(kubernetes) => change({ kubernetes })}
             filter={({ options }) => options}
           />
           <EndOfLife version={form.kubernetes} />
           <NativeSelect
-            label={words.from}
-            description={words.fromHint}
-            data={[{ value: '', label: words.noUpgrade }, ...releases.map(({ minor }) => `1.${minor}`).toReversed()]}
+            label={messages.from}
+            description={messages.fromHint}
+            data={[{ value: '', label: messages.noUpgrade }, ...releases.map(({ minor }) => `1.${minor}`).toReversed()]}
             value={form.from}
             onChange={(event) => change({ from: event.currentTarget.value })}
           />
         </div>
-        <div role="group" aria-labelledby={archs} className="stack">
-          <span id={archs} className="label">
-            {words.archs}
+        <div role="group" aria-labelledby={archsLabelId} className="stack">
+          <span id={archsLabelId} className="label">
+            {messages.archs}
           </span>
           {arch.options.map((one) => (
             <Checkbox
@@ -64,9 +63,9 @@ export function What({ form, change }: PartOfForm) {
           ))}
         </div>
         <div className="stack">
-          <span className="label">{words.optional}</span>
+          <span className="label">{messages.optional}</span>
           <Checkbox
-            label={words.registry}
+            label={messages.registry}
             checked={form.registry}
             onChange={(event) => change({ registry: event.currentTarget.checked })}
           />
@@ -86,36 +85,36 @@ export function What({ form, change }: PartOfForm) {
   );
 }
 
-/** The file, its parts and its signature. */
+/** The form section for the output file, its splitting and its signing key. */
 export function Where({ form, change }: PartOfForm) {
-  const words = useWords(makePackage);
-  const [made, setMade] = useState<readonly string[]>([]);
-  const make = useAction(async (engine, signal, path: string) => {
+  const messages = useWords(makePackage);
+  const [keyFiles, setKeyFiles] = useState<readonly string[]>([]);
+  const createKeyPair = useAction(async (engine, signal, path: string) => {
     const { files } = await engine['keys.make']({ path }, signal);
-    setMade(files);
+    setKeyFiles(files);
     change({ key: files[0] ?? '' });
   });
   const folder = form.out.replace(/[^/\\]*$/, '');
   return (
-    <Panel title={words.where}>
+    <Panel title={messages.destination}>
       <div className="stack">
         <PathInput
-          label={words.out}
-          description={words.outHint}
+          label={messages.out}
+          description={messages.outHint}
           wanted="folder"
           value={form.out}
           choose={(path) => `${path.replace(/[/\\]$/, '')}/site.barque`}
           change={(out) => change({ out })}
         />
         <Select
-          label={words.split}
+          label={messages.split}
           value={form.split}
           onChange={(value) => change({ split: value ?? 'whole' })}
-          data={(Object.keys(splitSizes) as RequestForm['split'][]).map((value) => ({ value, label: words.splits[value] }))}
+          data={(Object.keys(splitSizes) as RequestForm['split'][]).map((value) => ({ value, label: messages.splits[value] }))}
         />
         <PathInput
-          label={words.key}
-          description={words.keyHint}
+          label={messages.key}
+          description={messages.keyHint}
           wanted="file"
           value={form.key}
           change={(key) => change({ key })}
@@ -124,18 +123,18 @@ export function Where({ form, change }: PartOfForm) {
           <Button
             variant="default"
             disabled={folder === '' || form.key !== ''}
-            loading={make.busy}
-            onClick={() => make.run(`${folder}package`)}
+            loading={createKeyPair.busy}
+            onClick={() => createKeyPair.run(`${folder}package`)}
           >
-            {words.keyMake}
+            {messages.keyMake}
           </Button>
         </div>
-        {made.length > 0 && (
+        {keyFiles.length > 0 && (
           <p className="quiet" role="status">
-            {words.keyMade(made.join(', '))}
+            {messages.keyMade(keyFiles.join(', '))}
           </p>
         )}
-        <ProblemList problems={make.problems} />
+        <ProblemList problems={createKeyPair.problems} />
       </div>
     </Panel>
   );

@@ -9,15 +9,15 @@ import { explainInWindow } from '../../../shared/problems/problem.ts';
 import { resolveStorage } from '../../../shared/spec/resolve.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
-import type { DraftEditing } from './draft-editing.ts';
+import type { DraftEditing } from '../nodes/field-problems.ts';
 import { isAdvanced } from './of-network.ts';
 import { ParentAuthority } from './parent-authority.tsx';
 import { isCheckbox, SettingField, SettingFields } from './setting-field.tsx';
 
-const fieldsAt = (...paths: readonly SettingPath[]) => paths.map(formField);
+const fieldsByPath = (...paths: readonly SettingPath[]) => paths.map(formField);
 
-// The settings that have a place of their own on the panel. All others follow in the order of the schema.
-const beforePodNetwork = fieldsAt(
+// These settings have a fixed position on the panel. All others follow in schema order.
+const beforePodNetwork = fieldsByPath(
   'apiServer.extraSans',
   'etcd.extraSans',
   'certificates.algorithm',
@@ -26,8 +26,8 @@ const beforePodNetwork = fieldsAt(
   'network.nodePorts',
   'network.dnsDomain',
 );
-const afterPodNetwork = fieldsAt('etcd.topology');
-const firstCheckboxes = fieldsAt('mutualTrust');
+const afterPodNetwork = fieldsByPath('etcd.topology');
+const firstCheckboxes = fieldsByPath('mutualTrust');
 const others = fieldsIn().filter((field) => ![...beforePodNetwork, ...afterPodNetwork, ...firstCheckboxes].includes(field));
 const [inputs, checkboxes] = [others.filter((field) => !isCheckbox(field)), [...firstCheckboxes, ...others.filter(isCheckbox)]];
 
@@ -41,63 +41,63 @@ const mergeExample = `merge:
  * Settings that most sites do not change: names and validity of certificates, ports, paths, and settings without their own field.
  */
 export function Advanced(editing: DraftEditing) {
-  const { draft, edit, wrong } = editing;
-  const words = useWords(networkWords);
+  const { draft, edit, wrong: errors } = editing;
+  const messages = useWords(networkWords);
   const language = useLanguage();
-  const network = (change: Readonly<Record<string, string>>) =>
-    edit((held) => ({ ...held, network: { ...held.network, ...change } }));
+  const updateNetwork = (change: Readonly<Record<string, string>>) =>
+    edit((previous) => ({ ...previous, network: { ...previous.network, ...change } }));
   const podNetwork = choiceOf(networkChoices, draft.podNetwork);
   const root = plainPath(draft.storage.root);
-  const usualStorage = resolveStorage({ storage: root === '' ? {} : { root } });
-  const directories = new Map(Object.entries({ ...usualStorage }).map(([key, path]) => [`storage.${key}`, path]));
-  const more = wrong.get('more')?.[0];
-  const hasErrors = [...wrong.keys()].some(isAdvanced);
+  const defaultStorage = resolveStorage({ storage: root === '' ? {} : { root } });
+  const directories = new Map(Object.entries({ ...defaultStorage }).map(([key, path]) => [`storage.${key}`, path]));
+  const yamlError = errors.get('more')?.[0];
+  const hasErrors = [...errors.keys()].some(isAdvanced);
   const [opened, setOpened] = useState(hasErrors);
-  const [told, setTold] = useState(hasErrors);
-  if (told !== hasErrors) {
-    setTold(hasErrors);
+  const [hadErrors, setHadErrors] = useState(hasErrors);
+  if (hadErrors !== hasErrors) {
+    setHadErrors(hasErrors);
     // opens if there is an error inside, and does not close while the operator corrects it
     if (hasErrors) setOpened(true);
   }
   return (
     <details className="disclosure panel advanced" open={opened} onToggle={({ currentTarget: { open } }) => setOpened(open)}>
-      <summary>{words.advanced}</summary>
+      <summary>{messages.advanced}</summary>
       <div className="fields pairs">
         <SettingFields fields={beforePodNetwork} {...editing} />
         <ComponentFields
           component={podNetwork}
           advanced
           typed={draft.network}
-          wrong={wrong}
+          wrong={errors}
           at="network"
-          change={(key, to) => network({ [key]: to })}
+          change={(key, to) => updateNetwork({ [key]: to })}
         />
         <SettingFields fields={afterPodNetwork} {...editing} />
         <ComponentFields
           component={choiceOf(endpointChoices, draft.endpoint.kind)}
           advanced
           typed={draft.endpoint}
-          wrong={wrong}
+          wrong={errors}
           at="endpoint"
-          change={(key, to) => edit((held) => ({ ...held, endpoint: { ...held.endpoint, [key]: to } }))}
+          change={(key, to) => edit((previous) => ({ ...previous, endpoint: { ...previous.endpoint, [key]: to } }))}
         />
         {inputs.map((field) => (
           <SettingField key={field.path} field={field} usual={directories.get(field.path)} {...editing} />
         ))}
       </div>
-      <ParentAuthority draft={draft} edit={edit} wrong={wrong} />
+      <ParentAuthority draft={draft} edit={edit} wrong={errors} />
       <SettingFields fields={checkboxes} {...editing} />
       <Textarea
-        label={words.more}
+        label={messages.more}
         data-field="more"
-        description={words.moreHint}
+        description={messages.moreHint}
         placeholder={mergeExample}
         rows={4}
         classNames={{ input: 'mono' }}
         value={draft.more}
         spellCheck={false}
-        error={more && `${explainInWindow(more, language).found}. ${explainInWindow(more, language).expected}`}
-        onChange={({ currentTarget: { value } }) => edit((held) => ({ ...held, more: value }))}
+        error={yamlError && `${explainInWindow(yamlError, language).found}. ${explainInWindow(yamlError, language).expected}`}
+        onChange={({ currentTarget: { value } }) => edit((previous) => ({ ...previous, more: value }))}
       />
     </details>
   );

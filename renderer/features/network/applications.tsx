@@ -7,7 +7,7 @@ import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
-import type { DraftEditing } from './draft-editing.ts';
+import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
 
 /** The add-ons, each with its one field of the draft. */
@@ -17,29 +17,37 @@ const addOns = [
   { choice: metallb, field: 'addressPool', words: metallb.fields['addresses'], usual: '' },
 ] as const;
 
-/** What the cluster gets of the add-ons, manifests and charts in the package. They are applied in the order of the package. */
-export function Applications({ draft, edit, wrong }: DraftEditing) {
-  const words = useWords(networkWords);
+/** Selects which of the bundle's add-ons, manifests and charts to install. They are applied in the bundle's order. */
+export function Applications({ draft, edit, wrong: errors }: DraftEditing) {
+  const messages = useWords(networkWords);
   const language = useLanguage();
   const bundle = useCluster((state) => state.bundle);
-  const { applications: chosen = [] } = draft;
-  const offered = bundle.state === 'open' ? applicationsIn(bundle.manifest) : [];
-  const held = bundle.state === 'open' ? addOnsIn(bundle.manifest) : [];
-  // one that only an earlier package had can still be taken away
-  const all = [...new Set([...offered, ...chosen])];
-  const shown = addOns.filter(({ choice, field }) => held.includes(choice.id) || draft[field] !== undefined);
-  const plain = plainAddOns.filter(({ id }) => held.includes(id) || draft.addOns?.includes(id));
-  if (all.length + shown.length + plain.length === 0) return null;
-  const add = (id: string, wanted: boolean) =>
-    edit((now) => ({ ...now, addOns: [...(now.addOns ?? []).filter((one) => one !== id), ...(wanted ? [id] : [])] }));
-  const choose = (name: string, wanted: boolean) =>
-    edit((now) => ({ ...now, applications: all.filter((one) => (one === name ? wanted : now.applications?.includes(one))) }));
+  const { applications: selected = [] } = draft;
+  const bundledApplications = bundle.state === 'open' ? applicationsIn(bundle.manifest) : [];
+  const bundledAddOns = bundle.state === 'open' ? addOnsIn(bundle.manifest) : [];
+  // an application that only a previous bundle had can still be deselected
+  const all = [...new Set([...bundledApplications, ...selected])];
+  const configurableAddOns = addOns.filter(
+    ({ choice, field }) => bundledAddOns.includes(choice.id) || draft[field] !== undefined,
+  );
+  const simpleAddOns = plainAddOns.filter(({ id }) => bundledAddOns.includes(id) || draft.addOns?.includes(id));
+  if (all.length + configurableAddOns.length + simpleAddOns.length === 0) return null;
+  const toggleAddOn = (id: string, isEnabled: boolean) =>
+    edit((previous) => ({
+      ...previous,
+      addOns: [...(previous.addOns ?? []).filter((one) => one !== id), ...(isEnabled ? [id] : [])],
+    }));
+  const toggleApplication = (name: string, isEnabled: boolean) =>
+    edit((previous) => ({
+      ...previous,
+      applications: all.filter((one) => (one === name ? isEnabled : previous.applications?.includes(one))),
+    }));
   return (
-    <Panel title={words.applications}>
+    <Panel title={messages.applications}>
       <div className="fields">
-        {shown.map(({ choice, field, words: own, usual }) => {
+        {configurableAddOns.map(({ choice, field, words: labels, usual: defaultValue }) => {
           const value = draft[field];
-          const change = (to: string | undefined) => edit((now) => ({ ...now, [field]: to }));
+          const change = (to: string | undefined) => edit((previous) => ({ ...previous, [field]: to }));
           return (
             <div key={field} className="stack">
               <Checkbox
@@ -49,35 +57,38 @@ export function Applications({ draft, edit, wrong }: DraftEditing) {
                 data-field={value === undefined ? field : undefined}
                 onChange={({ currentTarget: { checked } }) => change(checked ? '' : undefined)}
               />
-              {value !== undefined && own && (
+              {value !== undefined && labels && (
                 <DraftText
-                  label={own.label[language]}
-                  hint={own.hint?.[language] ?? ''}
+                  label={labels.label[language]}
+                  hint={labels.hint?.[language] ?? ''}
                   at={field}
-                  {...{ value, usual, wrong, change }}
+                  value={value}
+                  usual={defaultValue}
+                  wrong={errors}
+                  change={change}
                 />
               )}
             </div>
           );
         })}
-        {plain.map(({ id, name }) => (
+        {simpleAddOns.map(({ id, name }) => (
           <Checkbox
             key={id}
             label={name[language]}
             checked={draft.addOns?.includes(id) ?? false}
-            onChange={({ currentTarget: { checked } }) => add(id, checked)}
+            onChange={({ currentTarget: { checked } }) => toggleAddOn(id, checked)}
           />
         ))}
         {all.map((name) => (
           <Checkbox
             key={name}
             label={name}
-            checked={chosen.includes(name)}
-            onChange={({ currentTarget: { checked } }) => choose(name, checked)}
+            checked={selected.includes(name)}
+            onChange={({ currentTarget: { checked } }) => toggleApplication(name, checked)}
           />
         ))}
       </div>
-      <p className="quiet hint">{words.applicationsMean}</p>
+      <p className="quiet hint">{messages.applicationsHint}</p>
     </Panel>
   );
 }

@@ -7,8 +7,8 @@ import { fieldError } from './field-error.ts';
 export function CertificateText({
   label,
   value,
-  wrong,
-  at,
+  wrong: errors,
+  at: fieldPath,
   change,
 }: {
   readonly label: string;
@@ -27,8 +27,8 @@ export function CertificateText({
       classNames={{ input: 'mono' }}
       spellCheck={false}
       value={value}
-      withAsterisk={value === '' && wrong.has(at)}
-      error={value === '' ? undefined : fieldError(wrong, at, language)}
+      withAsterisk={value === '' && errors.has(fieldPath)}
+      error={value === '' ? undefined : fieldError(errors, fieldPath, language)}
       onChange={(event) => change(event.currentTarget.value)}
     />
   );

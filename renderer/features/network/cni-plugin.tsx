@@ -3,32 +3,32 @@ import { choiceOf, networkChoices } from '../../../shared/components/chosen.ts';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import { ComponentFields } from './component-fields.tsx';
-import type { DraftEditing } from './draft-editing.ts';
+import type { DraftEditing } from '../nodes/field-problems.ts';
 import { useFixed } from './use-fixed.ts';
 
 /** The choice of the CNI plugin, and its main settings. */
-export function CniPlugin({ draft, edit, wrong }: DraftEditing) {
-  const words = useWords(networkWords);
+export function CniPlugin({ draft, edit, wrong: errors }: DraftEditing) {
+  const messages = useWords(networkWords);
   const language = useLanguage();
   const plugin = choiceOf(networkChoices, draft.podNetwork);
   return (
     <>
       <Select
-        label={words.podNetwork}
+        label={messages.podNetwork}
         data-field="podNetwork"
         value={plugin.id}
         data={networkChoices.map(({ id, name }) => ({ value: id, label: name[language] }))}
         inputWrapperOrder={['label', 'input', 'description', 'error']}
-        onChange={(value) => edit((held) => ({ ...held, podNetwork: choiceOf(networkChoices, value ?? undefined).id }))}
+        onChange={(value) => edit((previous) => ({ ...previous, podNetwork: choiceOf(networkChoices, value ?? undefined).id }))}
         {...useFixed()('podNetwork')}
       />
       <ComponentFields
         component={plugin}
         advanced={false}
         typed={draft.network}
-        wrong={wrong}
+        wrong={errors}
         at="network"
-        change={(key, to) => edit((held) => ({ ...held, network: { ...held.network, [key]: to } }))}
+        change={(key, to) => edit((previous) => ({ ...previous, network: { ...previous.network, [key]: to } }))}
       />
     </>
   );

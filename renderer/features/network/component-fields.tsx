@@ -7,13 +7,13 @@ import { DraftText } from './draft-text.tsx';
 import { fieldError } from './field-error.ts';
 import { useFixed } from './use-fixed.ts';
 
-/** The special settings of a component, generated from its schema and its texts. */
+/** The settings specific to a component, generated from its schema and labels. */
 export function ComponentFields({
   component,
   advanced,
-  typed,
-  wrong,
-  at,
+  typed: values,
+  wrong: errors,
+  at: pathPrefix,
   change,
 }: {
   readonly component: Component;
@@ -21,38 +21,38 @@ export function ComponentFields({
   readonly advanced: boolean;
   readonly typed: Readonly<Record<string, string>>;
   readonly wrong: FieldProblems;
-  /** Their place in the draft: `endpoint`. */
+  /** The prefix of their paths in the draft, such as `endpoint`. */
   readonly at: string;
   readonly change: (key: string, to: string) => void;
 }) {
   const language = useLanguage();
-  const fixed = useFixed();
-  const shown = fieldsOf(component).flatMap((field): [Field, NonNullable<Field['words']>][] =>
+  const immutableProps = useFixed();
+  const fields = fieldsOf(component).flatMap((field): [Field, NonNullable<Field['words']>][] =>
     field.words !== undefined && (field.words.advanced ?? false) === advanced ? [[field, field.words]] : [],
   );
-  return shown.map(([{ key, type, usual, choices }, { label, hint, choices: named }]) =>
+  return fields.map(([{ key, type, usual: defaultValue, choices }, { label, hint, choices: choiceLabels }]) =>
     type === 'choice' ? (
       <Select
         key={key}
         label={label[language]}
-        data-field={`${at}.${key}`}
+        data-field={`${pathPrefix}.${key}`}
         description={hint?.[language]}
         inputWrapperOrder={['label', 'input', 'description', 'error']}
-        value={typed[key] === undefined || typed[key] === '' ? usual : typed[key]}
-        data={choices.map((value) => ({ value, label: named?.[value]?.[language] ?? value }))}
-        error={fieldError(wrong, `${at}.${key}`, language)}
-        onChange={(value) => change(key, value ?? usual)}
-        {...fixed(`${at}.${key}`)}
+        value={values[key] === undefined || values[key] === '' ? defaultValue : values[key]}
+        data={choices.map((value) => ({ value, label: choiceLabels?.[value]?.[language] ?? value }))}
+        error={fieldError(errors, `${pathPrefix}.${key}`, language)}
+        onChange={(value) => change(key, value ?? defaultValue)}
+        {...immutableProps(`${pathPrefix}.${key}`)}
       />
     ) : (
       <DraftText
         key={key}
         label={label[language]}
         {...(hint && { hint: hint[language] })}
-        usual={usual}
-        value={typed[key] ?? ''}
-        wrong={wrong}
-        at={`${at}.${key}`}
+        usual={defaultValue}
+        value={values[key] ?? ''}
+        wrong={errors}
+        at={`${pathPrefix}.${key}`}
         change={(to) => change(key, to)}
       />
     ),

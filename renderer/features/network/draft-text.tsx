@@ -7,17 +7,17 @@ import { fieldError, isMissing } from './field-error.ts';
 import { useFixed } from './use-fixed.ts';
 
 /**
- * A text field of the draft. Errors appear below it at once, except that it is missing, which appears after it was left empty.
- * The placeholder is the default.
+ * A text input bound to a draft field. Errors appear immediately, except "required", which appears on blur. The placeholder shows
+ * the default.
  */
 export function DraftText({
   label,
   hint,
   value,
-  usual = '',
-  wrong,
-  at,
-  besides,
+  usual: defaultValue = '',
+  wrong: errors,
+  at: fieldPath,
+  besides: extraError,
   change,
 }: {
   readonly label: string;
@@ -28,28 +28,28 @@ export function DraftText({
   readonly wrong: FieldProblems;
   /** The field's path in the draft. */
   readonly at: string;
-  /** An error that the draft alone does not show. */
+  /** An additional error that does not come from validating the draft. */
   readonly besides?: string | undefined;
   readonly change: (to: string) => void;
 }) {
-  const words = useWords(fieldWords);
+  const messages = useWords(fieldWords);
   const language = useLanguage();
-  const [left, setLeft] = useState(false);
-  const missing = isMissing(wrong, at);
-  const fixed = useFixed();
+  const [touched, setTouched] = useState(false);
+  const missing = isMissing(errors, fieldPath);
+  const immutableProps = useFixed();
   return (
     <TextInput
       label={label}
-      data-field={at}
+      data-field={fieldPath}
       description={hint}
       inputWrapperOrder={['label', 'input', 'description', 'error']}
       value={value}
-      placeholder={usual}
+      placeholder={defaultValue}
       withAsterisk={missing}
-      error={fieldError(wrong, at, language) ?? (missing && left ? words.missing : besides)}
-      onBlur={() => setLeft(true)}
+      error={fieldError(errors, fieldPath, language) ?? (missing && touched ? messages.missing : extraError)}
+      onBlur={() => setTouched(true)}
       onChange={(event) => change(event.currentTarget.value)}
-      {...fixed(at)}
+      {...immutableProps(fieldPath)}
     />
   );
 }

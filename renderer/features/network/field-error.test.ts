@@ -20,10 +20,10 @@ const certificates = (change: Partial<NonNullable<Draft['certificates']>>) => ({
   ...draft,
   certificates: { algorithm: '', authorities: '', leaves: '', ...change },
 });
-const servers = (typed: string): Draft => ({ ...draft, time: { source: 'servers', servers: typed } });
-const wrongOf = (given: Draft) => {
-  const made = specOf(given);
-  return byField('problems' in made ? made.problems : []);
+const servers = (value: string): Draft => ({ ...draft, time: { source: 'servers', servers: value } });
+const validate = (edited: Draft) => {
+  const result = specOf(edited);
+  return byField('problems' in result ? result.problems : []);
 };
 
 test.each<[string, Draft, string, string]>([
@@ -62,24 +62,24 @@ test.each<[string, Draft, string, string]>([
   ['extraSans', { ...draft, extraSans: 'ok.corp, *.corp，b_c' }, '“*.corp”: A name may have', '“b_c”：名称'],
   ['certificates.leaves', certificates({ leaves: '-5' }), '1 to 36500', '1 到 36500'],
   ['certificates.algorithm', { ...certificates({ algorithm: 'ecdsa-p384' }), kubernetes: '1.31.1' }, '1.34', '1.34'],
-])('%s is explained in both languages without names from the spec', (at, given, english, chinese) => {
-  const [en, zh] = (['en', 'zh'] as const).map((language) => fieldError(wrongOf(given), at, language) ?? '');
+])('an invalid %s is explained in both languages, without spec paths', (fieldPath, edited, english, chinese) => {
+  const [en, zh] = (['en', 'zh'] as const).map((language) => fieldError(validate(edited), fieldPath, language) ?? '');
   expect(en).toContain(english);
   expect(zh).toContain(chinese);
   expect(`${en} ${zh}`).not.toMatch(/nodes\[|network\.|endpoint\.|storage\.|undefined/);
 });
 
-test('a missing value is known, but not shown as an error yet', () => {
-  const wrong = wrongOf({ ...servers(''), registry: { ...noRegistry, kind: 'external' } });
-  for (const at of ['time.servers', 'registry.address', 'registry.project']) {
-    expect(fieldError(wrong, at, 'en')).toBeUndefined();
-    expect(isMissing(wrong, at)).toBe(true);
+test('a missing value is detected, but not shown as an error yet', () => {
+  const errors = validate({ ...servers(''), registry: { ...noRegistry, kind: 'external' } });
+  for (const fieldPath of ['time.servers', 'registry.address', 'registry.project']) {
+    expect(fieldError(errors, fieldPath, 'en')).toBeUndefined();
+    expect(isMissing(errors, fieldPath)).toBe(true);
   }
-  expect(isMissing(wrong, 'endpoint.address')).toBe(false);
+  expect(isMissing(errors, 'endpoint.address')).toBe(false);
 });
 
-test('beside its label, a format has neither its own name nor backticks', () => {
-  const wrong = problem('spec.value', { path: 'nodes[0].hostname', found: '"A_b"', format: 'hostname' });
-  expect(expectedOf(wrong, 'en')).toMatch(/^Lower-case letters, digits, “-” and “.”/);
-  expect(expectedOf(wrong, 'zh')).toMatch(/^小写字母、数字、“-” 和 “.”/);
+test('the expected format is shown without its name or backticks', () => {
+  const invalid = problem('spec.value', { path: 'nodes[0].hostname', found: '"A_b"', format: 'hostname' });
+  expect(expectedOf(invalid, 'en')).toMatch(/^Lower-case letters, digits, “-” and “.”/);
+  expect(expectedOf(invalid, 'zh')).toMatch(/^小写字母、数字、“-” 和 “.”/);
 });

@@ -8,54 +8,61 @@ import { fieldWords } from '../../locales/fields.ts';
 import type { FieldProblems } from '../nodes/field-problems.ts';
 import { whyNot, type WhyNot } from './why-not.ts';
 
-/** The largest number of list entries in an error. */
-const most = 3;
+/** The maximum number of list entries in an error. */
+const maxMessages = 3;
 
 /** The error below a field; undefined if it is only missing. */
-export function fieldError(wrong: FieldProblems, at: string, language: Language): string | undefined {
-  const told = (wrong.get(at) ?? []).filter(({ code }) => code !== 'spec.missing');
-  // for an address in the field's network there are many possible values, but a list has one wrong entry
-  const each = told.filter(({ code }, i) => code === 'spec.value' || told.findIndex((other) => other.code === code) === i);
-  const said = [...new Set(each.map((problem) => say(problem, at, language)))];
-  return said.length === 0 ? undefined : said.slice(0, most).join(language === 'zh' ? '；' : '; ');
+export function fieldError(errors: FieldProblems, fieldPath: string, language: Language): string | undefined {
+  const problems = (errors.get(fieldPath) ?? []).filter(({ code }) => code !== 'spec.missing');
+  // keep one problem per code (a CIDR may contain many addresses), but every invalid entry of a list
+  const distinct = problems.filter(
+    ({ code }, i) => code === 'spec.value' || problems.findIndex((other) => other.code === code) === i,
+  );
+  const texts = [...new Set(distinct.map((problem) => describeProblem(problem, fieldPath, language)))];
+  return texts.length === 0 ? undefined : texts.slice(0, maxMessages).join(language === 'zh' ? '；' : '; ');
 }
 
 /** Whether a field still has to be filled in. */
-export const isMissing = (wrong: FieldProblems, at: string): boolean =>
-  wrong.get(at)?.some(({ code }) => code === 'spec.missing') ?? false;
+export const isMissing = (errors: FieldProblems, fieldPath: string): boolean =>
+  errors.get(fieldPath)?.some(({ code }) => code === 'spec.missing') ?? false;
 
-type Words = (typeof fieldWords)['en'];
+type Messages = (typeof fieldWords)['en'];
 
-function say(problem: Problem, at: string, language: Language): string {
-  const words = fieldWords[language];
+function describeProblem(problem: Problem, fieldPath: string, language: Language): string {
+  const messages = fieldWords[language];
   const { code, params } = problem;
-  const text = (name: string) => String(params[name]);
+  const param = (name: string) => String(params[name]);
   switch (code) {
     case 'spec.value':
-      return valueSaid(problem, expectedOf(problem, language), words);
+      return describeValue(problem, expectedOf(problem, language), messages);
     case 'spec.choice':
     case 'spec.network-size':
       return expectedOf(problem, language);
     case 'spec.endpoint-is-node':
-      return words.isNode;
+      return messages.isNode;
     case 'spec.networks-overlap':
-      return words.overlap(text('pods'), text('services'));
+      return messages.overlap(param('pods'), param('services'));
     case 'spec.address-in-network':
-      return at === text('network') ? words.liesInside(text('address')) : words.liesIn(text('cidr'));
+      return fieldPath === param('network') ? messages.containsAddress(param('address')) : messages.insideCidr(param('cidr'));
     case 'spec.address-reserved':
-      return words.reserved;
+      return messages.reserved;
     case 'spec.api-port-in-node-ports':
-      return words.amongNodePorts(Number(params['port']), text('range'));
+      return messages.amongNodePorts(Number(params['port']), param('range'));
     case 'spec.port-taken':
-      return (at === 'network.nodePorts' ? words.covers : words.portTaken)(Number(params['port']), text('component'));
+      return (fieldPath === 'network.nodePorts' ? messages.covers : messages.portTaken)(
+        Number(params['port']),
+        param('component'),
+      );
     case 'spec.directory-unfit': {
-      const why = text('why');
-      return why === 'volatile' || why === 'system' || why === 'shared' ? words.unfit[why] : expectedOf(problem, language);
+      const reason = param('why');
+      return reason === 'volatile' || reason === 'system' || reason === 'shared'
+        ? messages.unfit[reason]
+        : expectedOf(problem, language);
     }
     case 'spec.logs-version':
-      return words.since('1.30');
+      return messages.since('1.30');
     case 'spec.algorithm-version':
-      return words.since(text('since'));
+      return messages.since(param('since'));
     default: {
       const { what, found } = explainInWindow(problem, language);
       return `${what}${language === 'zh' ? '：' : ': '}${found}`.replaceAll('`', '');
@@ -63,42 +70,42 @@ function say(problem: Problem, at: string, language: Language): string {
   }
 }
 
-/** What is wrong with a value, or else the expected format; for a list, also which entries are wrong. */
-function valueSaid({ params: { path, found, format } }: Problem, expected: string, words: Words): string {
-  const typed = unquoted(String(found));
-  if (typed === undefined) return expected;
-  const why = isFormat(format) ? whyNot(format, typed) : undefined;
-  const said = why === undefined ? expected : whySaid(why, format === 'path', words);
-  return String(path).endsWith(']') ? words.entry(typed, said) : said;
+/** Describes what is wrong with a value, or else its expected format. For a list, it names the invalid entry. */
+function describeValue({ params: { path, found, format } }: Problem, expected: string, messages: Messages): string {
+  const value = unquote(String(found));
+  if (value === undefined) return expected;
+  const mistake = isFormat(format) ? whyNot(format, value) : undefined;
+  const text = mistake === undefined ? expected : describeMistake(mistake, format === 'path', messages);
+  return String(path).endsWith(']') ? messages.entry(value, text) : text;
 }
 
 const isFormat = (format: unknown): format is Format => typeof format === 'string' && Object.hasOwn(formatsEn, format);
 
 /** Problems contain the value in quotation marks, and shortened. */
-function unquoted(found: string): string | undefined {
-  const read = jsonIn(found);
-  return typeof read === 'string' ? read : undefined;
+function unquote(found: string): string | undefined {
+  const parsed = jsonIn(found);
+  return typeof parsed === 'string' ? parsed : undefined;
 }
 
-function whySaid(why: WhyNot, isPath: boolean, words: Words): string {
-  switch (why.is) {
+function describeMistake(mistake: WhyNot, isPath: boolean, messages: Messages): string {
+  switch (mistake.is) {
     case 'too-much':
-      return words.tooMuch(why.part);
+      return messages.leaveOut(mistake.part);
     case 'no-prefix':
-      return words.noPrefix;
+      return messages.noPrefix;
     case 'host-bits':
-      return words.hostBits(why.meant);
+      return messages.hostBits(mistake.meant);
     case 'reversed':
-      return words.reversed(why.meant);
+      return messages.reversed(mistake.meant);
     case 'whole-disk':
-      return words.wholeDisk;
+      return messages.wholeDisk;
     case 'characters':
-      return isPath ? words.pathCharacters : words.characters;
+      return isPath ? messages.pathCharacters : messages.characters;
     case 'ipv6':
     case 'numbers':
     case 'capitals':
     case 'relative':
     case 'dots':
-      return words[why.is];
+      return messages[mistake.is];
   }
 }

@@ -6,24 +6,24 @@ import { Panel } from '../../components/panel.tsx';
 import { useLanguage, useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
-import type { DraftEditing } from './draft-editing.ts';
+import type { DraftEditing } from '../nodes/field-problems.ts';
 
 /** The level of hardening. A cluster of the first release has none until one is chosen. */
 export function Hardening({ draft, edit }: Pick<DraftEditing, 'draft' | 'edit'>) {
-  const words = useWords(networkWords);
+  const messages = useWords(networkWords);
   const language = useLanguage();
   const applied = useCluster(({ summary, record }) => (summary.stands ? record?.spec.hardening : usualHardening));
-  const chosen = hardeningIn(draft) ?? applied;
+  const level = hardeningIn(draft) ?? applied;
   return (
-    <Panel title={words.hardening}>
+    <Panel title={messages.hardening}>
       <SegmentedControl
-        aria-label={words.hardening}
+        aria-label={messages.hardening}
         data-field="hardening"
-        value={chosen ?? ''}
+        value={level ?? ''}
         data={hardeningSchema.options.map((value) => ({ value, label: hardeningOf(value)?.name[language] }))}
-        onChange={(value) => edit((held) => withoutImpossibleRenewal(withHardening(held, hardeningSchema.parse(value))))}
+        onChange={(value) => edit((previous) => withoutImpossibleRenewal(withHardening(previous, hardeningSchema.parse(value))))}
       />
-      <p className="quiet hint">{hardeningOf(chosen)?.about[language]}</p>
+      <p className="quiet hint">{hardeningOf(level)?.about[language]}</p>
     </Panel>
   );
 }

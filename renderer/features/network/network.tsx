@@ -43,34 +43,36 @@ import { Hardening } from './hardening.tsx';
 import { CniPlugin } from './cni-plugin.tsx';
 import { endpointHostsKey } from '../../../shared/spec/endpoint-hosts.ts';
 
-const sources = ['host', 'servers', 'first-master'] as const;
+const timeSources = ['host', 'servers', 'first-master'] as const;
 
 /** The screen for the endpoint, the networks, the directories and the time, with a diagram and checks while typing. */
 export function Network() {
-  const words = useWords(networkWords);
+  const messages = useWords(networkWords);
   const common = useWords(shared);
   const { steps } = useWords(shell);
   useField();
   const { dir } = useClusterStore().getState().summary;
-  const draft = useDraft((whole) => whole);
+  const draft = useDraft((draft) => draft);
   const edit = useEdit();
   const hosts = useCluster((state) => state.hosts);
-  const { made, wrong } = useDraftSpec();
-  const lacking = useCluster(({ draft, kept, summary }) => lackingForNetwork(draft, kept, summary.stands).length);
-  const fields = [...wrong.keys()].filter((field) => !field.includes('/') && isOfNetwork({ field })).length + lacking;
+  const { made: draftSpec, wrong: errors } = useDraftSpec();
+  const missingSecrets = useCluster(
+    ({ draft, kept: storedSecrets, summary }) => lackingForNetwork(draft, storedSecrets, summary.stands).length,
+  );
+  const errorCount = [...errors.keys()].filter((field) => !field.includes('/') && isOfNetwork({ field })).length + missingSecrets;
   const { endpoint, network, time } = draft;
   const language = useLanguage();
-  const chosen = choiceOf(endpointChoices, endpoint.kind);
-  const put = (change: Readonly<Record<string, string>>) =>
-    edit((held) => ({ ...held, endpoint: { ...held.endpoint, ...change } }));
+  const endpointChoice = choiceOf(endpointChoices, endpoint.kind);
+  const updateEndpoint = (change: Readonly<Record<string, string>>) =>
+    edit((previous) => ({ ...previous, endpoint: { ...previous.endpoint, ...change } }));
   const overlapping = useOverlaps(network, hosts);
-  const atHosts = useEndpointAtHosts(made);
-  const { description: fixedKind } = useFixed()('endpoint.kind');
+  const endpointError = useEndpointError(draftSpec);
+  const { description: immutableKindHint } = useFixed()('endpoint.kind');
   return (
     <Screen
       title={steps.network}
-      lead={words.lead}
-      why={fields > 0 ? words.wrong(fields) : undefined}
+      lead={messages.lead}
+      why={errorCount > 0 ? messages.errorCount(errorCount) : undefined}
       actions={
         <WizardActions>
           <Button variant="default" onClick={() => goTo({ page: 'cluster', dir, step: 'nodes' })}>
@@ -80,149 +82,154 @@ export function Network() {
         </WizardActions>
       }
     >
-      <Panel title={words.endpoint}>
+      <Panel title={messages.endpoint}>
         <SegmentedControl
-          aria-label={words.endpoint}
+          aria-label={messages.endpoint}
           data-field="endpoint.kind"
           value={endpoint.kind}
           data={endpointChoices.map(({ id, name }) => ({ value: id, label: name[language] }))}
           onChange={(value) => {
             const { id: kind } = choiceOf(endpointChoices, value);
-            edit((held) => ({ ...held, endpoint: { ...held.endpoint, kind } }));
+            edit((previous) => ({ ...previous, endpoint: { ...previous.endpoint, kind } }));
           }}
         />
-        {fixedKind !== undefined && <p className="quiet hint">{fixedKind}</p>}
+        {immutableKindHint !== undefined && <p className="quiet hint">{immutableKindHint}</p>}
         <div className="fields pairs">
           <DraftText
-            label={words.address}
-            hint={chosen.addressHint[language]}
+            label={messages.address}
+            hint={endpointChoice.addressHint[language]}
             usual={usualAddress(endpoint.kind)}
             value={endpoint.address}
-            wrong={wrong}
+            wrong={errors}
             at="endpoint.address"
-            besides={atHosts}
-            change={(address) => put({ address })}
+            besides={endpointError}
+            change={(address) => updateEndpoint({ address })}
           />
-          {chosen.extraHosts && (
+          {endpointChoice.extraHosts && (
             <DraftText
-              label={chosen.extraHosts.words.field.label[language]}
-              hint={chosen.extraHosts.words.field.hint[language]}
+              label={endpointChoice.extraHosts.words.field.label[language]}
+              hint={endpointChoice.extraHosts.words.field.hint[language]}
               value={endpoint[endpointHostsKey] ?? ''}
-              wrong={wrong}
+              wrong={errors}
               at={`endpoint.${endpointHostsKey}`}
-              change={(addresses) => put({ [endpointHostsKey]: addresses })}
+              change={(addresses) => updateEndpoint({ [endpointHostsKey]: addresses })}
             />
           )}
           <ComponentFields
-            component={chosen}
+            component={endpointChoice}
             advanced={false}
             typed={endpoint}
-            wrong={wrong}
+            wrong={errors}
             at="endpoint"
-            change={(key, to) => put({ [key]: to })}
+            change={(key, to) => updateEndpoint({ [key]: to })}
           />
           <DraftText
-            label={words.port}
+            label={messages.port}
             usual="6443"
             value={endpoint.port}
-            wrong={wrong}
+            wrong={errors}
             at="endpoint.port"
-            change={(port) => put({ port })}
+            change={(port) => updateEndpoint({ port })}
           />
         </div>
       </Panel>
-      <Panel title={words.networks}>
+      <Panel title={messages.networks}>
         <div className="fields pairs">
-          <SettingFields fields={fieldsIn('networks')} draft={draft} edit={edit} wrong={wrong} />
-          <CniPlugin draft={draft} edit={edit} wrong={wrong} />
+          <SettingFields fields={fieldsIn('networks')} draft={draft} edit={edit} wrong={errors} />
+          <CniPlugin draft={draft} edit={edit} wrong={errors} />
         </div>
-        <ProblemList problems={overlapping.filter(firstOfItsNetwork)} />
-        {overlapping.length > 1 && <p className="quiet">{words.overlaps(new Set(overlapping.map(({ host }) => host)).size)}</p>}
+        <ProblemList problems={overlapping.filter(isFirstForItsNetwork)} />
+        {overlapping.length > 1 && (
+          <p className="quiet">{messages.overlaps(new Set(overlapping.map(({ host }) => host)).size)}</p>
+        )}
       </Panel>
-      <Panel title={words.topology}>
+      <Panel title={messages.topology}>
         <Topology cluster={drawnDraft(draft, (name) => (hosts.get(name)?.state === 'failed' ? 'unknown' : 'planned'))} />
-        <SaveRequests spec={'spec' in made ? made.spec : undefined} />
+        <SaveRequests spec={'spec' in draftSpec ? draftSpec.spec : undefined} />
       </Panel>
-      <Panel title={words.storage}>
+      <Panel title={messages.storage}>
         <div className="fields pairs">
-          <SettingFields fields={fieldsIn('storage')} draft={draft} edit={edit} wrong={wrong} />
+          <SettingFields fields={fieldsIn('storage')} draft={draft} edit={edit} wrong={errors} />
         </div>
         <FreeSpace draft={draft} hosts={hosts} />
       </Panel>
-      <Panel title={words.time}>
+      <Panel title={messages.time}>
         <div className="fields pairs">
           <Select
-            label={words.source}
+            label={messages.source}
             data-field="time.source"
             value={time.source}
-            data={sources.map((value) => ({ value, label: words.sources[value] }))}
+            data={timeSources.map((value) => ({ value, label: messages.sources[value] }))}
             onChange={(value) =>
-              edit((held) => ({ ...held, time: { ...held.time, source: sources.find((source) => source === value) ?? 'host' } }))
+              edit((previous) => ({
+                ...previous,
+                time: { ...previous.time, source: timeSources.find((source) => source === value) ?? 'host' },
+              }))
             }
           />
           {time.source === 'servers' && (
             <DraftText
-              label={words.servers}
+              label={messages.servers}
               value={time.servers}
-              wrong={wrong}
+              wrong={errors}
               at="time.servers"
-              change={(servers) => edit((held) => ({ ...held, time: { ...held.time, servers } }))}
+              change={(servers) => edit((previous) => ({ ...previous, time: { ...previous.time, servers } }))}
             />
           )}
         </div>
-        <Skew hosts={hosts} />
+        <ClockSkew hosts={hosts} />
       </Panel>
-      <Validity draft={draft} edit={edit} wrong={wrong} />
+      <Validity draft={draft} edit={edit} wrong={errors} />
       <Hardening draft={draft} edit={edit} />
-      <ScheduledBackup draft={draft} edit={edit} wrong={wrong} />
-      <Registry draft={draft} edit={edit} wrong={wrong} />
-      <Applications draft={draft} edit={edit} wrong={wrong} />
-      <Advanced draft={draft} edit={edit} wrong={wrong} />
+      <ScheduledBackup draft={draft} edit={edit} wrong={errors} />
+      <Registry draft={draft} edit={edit} wrong={errors} />
+      <Applications draft={draft} edit={edit} wrong={errors} />
+      <Advanced draft={draft} edit={edit} wrong={errors} />
     </Screen>
   );
 }
 
-/** Where the entered networks overlap those of the nodes. Incomplete values are ignored. */
-function useOverlaps(typed: Draft['network'], hosts: Hosts) {
-  const { podSubnet, serviceSubnet } = typed;
+/** Finds overlaps between the entered CIDRs and the nodes' networks. Incomplete values are ignored. */
+function useOverlaps(cidrs: Draft['network'], hosts: Hosts) {
+  const { podSubnet, serviceSubnet } = cidrs;
   return useMemo(() => {
-    const sound = (text: string, usual: string, none: string) => {
-      const meant = plainNetwork(text);
-      return meant === '' ? usual : cidr.safeParse(meant).success ? meant : none;
+    const validCidr = (text: string, defaultValue: string, placeholder: string) => {
+      const normalised = plainNetwork(text);
+      return normalised === '' ? defaultValue : cidr.safeParse(normalised).success ? normalised : placeholder;
     };
     const network = {
-      podSubnet: sound(podSubnet, defaultNetworks.podSubnet, '240.0.0.0/32'),
-      serviceSubnet: sound(serviceSubnet, defaultNetworks.serviceSubnet, '240.0.0.0/32'),
+      podSubnet: validCidr(podSubnet, defaultNetworks.podSubnet, '240.0.0.0/32'),
+      serviceSubnet: validCidr(serviceSubnet, defaultNetworks.serviceSubnet, '240.0.0.0/32'),
     };
     return [...hosts].flatMap(([name, host]) => (host.state === 'known' ? networkOverlaps(network, name, host.facts.cards) : []));
   }, [podSubnet, serviceSubnet, hosts]);
 }
 
-/** Findings of the known hosts about the endpoint's address: it is in use, or in another network. */
-function useEndpointAtHosts(made: DraftSpec): string | undefined {
+/** Returns the preflight error for the endpoint's address, if it is in use or in another subnet. */
+function useEndpointError(draftSpec: DraftSpec): string | undefined {
   const language = useLanguage();
   const hosts = useCluster((state) => state.hosts);
   const bundle = useCluster((state) => state.bundle);
   const summary = useCluster((state) => state.summary);
   const record = useCluster((state) => state.record);
-  const found = useMemo(
+  const finding = useMemo(
     () =>
-      'spec' in made
-        ? findingsOf(made.spec, { hosts, bundle, summary, record }).findings.find(({ check }) => check === 'endpoint')
+      'spec' in draftSpec
+        ? findingsOf(draftSpec.spec, { hosts, bundle, summary, record }).findings.find(({ check }) => check === 'endpoint')
         : undefined,
-    [made, hosts, bundle, summary, record],
+    [draftSpec, hosts, bundle, summary, record],
   );
-  if (found === undefined) return undefined;
-  const said = explainInWindow(found.problem, language);
-  return [`${said.what}${language === 'zh' ? '：' : ': '}${said.found}`, found.problem.host ?? ''].filter(Boolean).join(' · ');
+  if (finding === undefined) return undefined;
+  const text = explainInWindow(finding.problem, language);
+  return [`${text.what}${language === 'zh' ? '：' : ': '}${text.found}`, finding.problem.host ?? ''].filter(Boolean).join(' · ');
 }
 
 /** One card for each network of the cluster, since all nodes of a site are usually on the same one. */
-const firstOfItsNetwork = ({ params }: Problem, i: number, all: readonly Problem[]): boolean =>
+const isFirstForItsNetwork = ({ params }: Problem, i: number, all: readonly Problem[]): boolean =>
   all.findIndex((other) => other.params['which'] === params['which']) === i;
 
-function Skew({ hosts }: { readonly hosts: Hosts }) {
-  const words = useWords(networkWords);
+function ClockSkew({ hosts }: { readonly hosts: Hosts }) {
+  const messages = useWords(networkWords);
   const skews = [...hosts.values()].flatMap((host) => (host.state === 'known' ? [Math.abs(host.facts.skewMs)] : []));
-  return <p className="quiet">{skews.length === 0 ? words.clocksLater : words.skew(Math.max(...skews))}</p>;
+  return <p className="quiet">{skews.length === 0 ? messages.clocksPending : messages.skew(Math.max(...skews))}</p>;
 }

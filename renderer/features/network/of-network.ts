@@ -4,18 +4,23 @@ import type { Place } from '../../../shared/spec/draft/place.ts';
 import { fieldsIn, formFields } from '../../../shared/spec/form-fields.ts';
 
 /** The fields with editors of their own. */
-const edited = /^(endpoint|network|podNetwork|time|parent|backup|registry|volumes|nfsExport|addressPool|applications|more)/;
+const customFieldPattern =
+  /^(endpoint|network|podNetwork|time|parent|backup|registry|volumes|nfsExport|addressPool|applications|more)/;
 
 /** Whether a field belongs to the network screen. */
 export const isOfNetwork = ({ field, node }: Place): boolean =>
-  node === undefined && (edited.test(field) || formFields.some(({ draftField }) => draftField === field));
+  node === undefined && (customFieldPattern.test(field) || formFields.some(({ draftField }) => draftField === field));
 
-/** Whether it is one of those that most sites do not change. */
-export const isAdvanced = (field: string): boolean => advanced.has(field);
+/** Whether a field is in the Advanced section. */
+export const isAdvanced = (field: string): boolean => advancedFields.has(field);
 
-const advanced = new Set([
+const advancedFields = new Set([
   ...['parent', 'more'],
   ...fieldsIn().map(({ draftField }) => draftField),
-  ...networkChoices.flatMap((one) => fieldsOf(one).flatMap(({ key, words }) => (words?.advanced ? [`network.${key}`] : []))),
-  ...endpointChoices.flatMap((one) => fieldsOf(one).flatMap(({ key, words }) => (words?.advanced ? [`endpoint.${key}`] : []))),
+  ...networkChoices.flatMap((choice) =>
+    fieldsOf(choice).flatMap(({ key, words }) => (words?.advanced ? [`network.${key}`] : [])),
+  ),
+  ...endpointChoices.flatMap((choice) =>
+    fieldsOf(choice).flatMap(({ key, words }) => (words?.advanced ? [`endpoint.${key}`] : [])),
+  ),
 ]);

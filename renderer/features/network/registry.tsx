@@ -13,7 +13,7 @@ import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { SecretInput } from '../nodes/secret-input.tsx';
 import { CertificateText } from './certificate-text.tsx';
 import { ComponentFields } from './component-fields.tsx';
-import type { DraftEditing } from './draft-editing.ts';
+import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
 import { FromFile, pemIn } from './from-file.tsx';
 import { useKeptSecrets } from '../../store/use-kept-secrets.ts';
@@ -21,7 +21,7 @@ import { useKeptSecrets } from '../../store/use-kept-secrets.ts';
 const kinds = registryDraft.shape.kind.options;
 const trusts = registryDraft.shape.trust.options;
 
-/** A part of the form, with a function that changes the registry. */
+/** The props of a registry section: those of the form, the registry, and a function that updates it. */
 interface RegistryEditing extends DraftEditing {
   readonly registry: RegistryDraft;
   readonly put: (change: Partial<RegistryDraft>) => void;
@@ -29,161 +29,163 @@ interface RegistryEditing extends DraftEditing {
 
 /** Where nodes pull images that are not in the bundle: nowhere, from the cluster's own registry, or from the customer's. */
 export function Registry(editing: DraftEditing) {
-  const words = useWords(registryWords);
+  const messages = useWords(registryWords);
   const store = useClusterStore();
   const registry = editing.draft.registry ?? noRegistry;
-  const put = (change: Partial<RegistryDraft>) => {
+  const update = (change: Partial<RegistryDraft>) => {
     // test results of another registry do not apply to this one
     store.getState().forgetRegistry();
-    editing.edit((held) => ({ ...held, registry: { ...(held.registry ?? noRegistry), ...change } }));
+    editing.edit((previous) => ({ ...previous, registry: { ...(previous.registry ?? noRegistry), ...change } }));
   };
   const language = useLanguage();
-  const hasOwn = useCluster(({ summary }) => summary.ownRegistry === true);
+  const hasBuiltInRegistry = useCluster(({ summary }) => summary.ownRegistry === true);
   const { kind } = registry;
-  const chosen = choiceOf(registryChoices, kind);
+  const choice = choiceOf(registryChoices, kind);
   return (
-    <Panel title={words.registry}>
+    <Panel title={messages.registry}>
       <div className="stack">
         <SegmentedControl
-          aria-label={words.registry}
+          aria-label={messages.registry}
           data-field="registry.kind"
           value={kind}
           data={[
-            { value: 'none', label: words.none },
+            { value: 'none', label: messages.none },
             ...registryChoices.map(({ id, name }) => ({ value: id, label: name[language] })),
           ]}
-          onChange={(value) => put({ kind: kinds.find((one) => one === value) ?? kind })}
+          onChange={(value) => update({ kind: kinds.find((one) => one === value) ?? kind })}
         />
         <p className="quiet">
-          {kind === 'none' ? [words.aboutNone, ...(hasOwn ? [words.removesEarlier] : [])].join(' ') : chosen.about[language]}
+          {kind === 'none'
+            ? [messages.aboutNone, ...(hasBuiltInRegistry ? [messages.removesEarlier] : [])].join(' ')
+            : choice.about[language]}
         </p>
-        {Object.keys(chosen.fields).length > 0 && kind !== 'none' && (
+        {Object.keys(choice.fields).length > 0 && kind !== 'none' && (
           <div className="fields pairs">
             <ComponentFields
-              component={chosen}
+              component={choice}
               advanced={false}
-              typed={typedApart(chosen, registry)}
+              typed={typedApart(choice, registry)}
               wrong={editing.wrong}
               at="registry"
-              change={(key, to) => put({ [apart(chosen, key)]: to })}
+              change={(key, to) => update({ [apart(choice, key)]: to })}
             />
           </div>
         )}
-        {kind === 'external' && <Customers {...editing} registry={registry} put={put} />}
+        {kind === 'external' && <ExternalRegistry {...editing} registry={registry} put={update} />}
       </div>
     </Panel>
   );
 }
 
 /** The customer's registry: its address, its CA and its login. */
-function Customers({ registry, put, ...editing }: RegistryEditing) {
-  const words = useWords(registryWords);
+function ExternalRegistry({ registry, put: update, ...editing }: RegistryEditing) {
+  const messages = useWords(registryWords);
   const { summary } = useClusterStore().getState();
-  const { wrong } = editing;
+  const { wrong: errors } = editing;
   return (
     <>
-      {summary.practice && <p className="quiet">{words.practice(practiceRegistry)}</p>}
+      {summary.practice && <p className="quiet">{messages.practice(practiceRegistry)}</p>}
       <div className="fields pairs">
         <DraftText
-          label={words.address}
-          hint={words.addressHint}
+          label={messages.address}
+          hint={messages.addressHint}
           value={registry.address}
-          wrong={wrong}
+          wrong={errors}
           at="registry.address"
-          change={(address) => put({ address })}
+          change={(address) => update({ address })}
         />
         <DraftText
-          label={words.port}
+          label={messages.port}
           usual={String(usualRegistryPort(registry))}
           value={registry.port}
-          wrong={wrong}
+          wrong={errors}
           at="registry.port"
-          change={(port) => put({ port })}
+          change={(port) => update({ port })}
         />
         <DraftText
-          label={words.project}
-          hint={words.projectHint}
+          label={messages.project}
+          hint={messages.projectHint}
           value={registry.project}
-          wrong={wrong}
+          wrong={errors}
           at="registry.project"
-          change={(project) => put({ project })}
+          change={(project) => update({ project })}
         />
         <Select
-          label={words.trust}
+          label={messages.trust}
           data-field="registry.trust"
           value={registry.trust}
           allowDeselect={false}
-          data={trusts.map((value) => ({ value, label: words.trusts[value] }))}
-          onChange={(value) => put({ trust: trusts.find((one) => one === value) ?? registry.trust })}
+          data={trusts.map((value) => ({ value, label: messages.trusts[value] }))}
+          onChange={(value) => update({ trust: trusts.find((one) => one === value) ?? registry.trust })}
         />
       </div>
-      {registry.trust === 'ca' && <Authority {...editing} registry={registry} put={put} />}
+      {registry.trust === 'ca' && <RegistryCa {...editing} registry={registry} put={update} />}
       {registry.trust === 'none' && (
         <div className="banner warn" role="status">
-          {words.plainHttp}
+          {messages.plainHttp}
         </div>
       )}
-      <Robot {...editing} registry={registry} put={put} />
+      <RegistryLogin {...editing} registry={registry} put={update} />
     </>
   );
 }
 
-function Authority({ registry, put, wrong }: RegistryEditing) {
-  const words = useWords(registryWords);
-  const file = useAction(async (_engine, _signal, chosen: File) => put({ ca: await pemIn(chosen) }));
+function RegistryCa({ registry, put: update, wrong: errors }: RegistryEditing) {
+  const messages = useWords(registryWords);
+  const loadFile = useAction(async (_engine, _signal, pemFile: File) => update({ ca: await pemIn(pemFile) }));
   return (
     <>
-      <CertificateText label={words.ca} value={registry.ca} wrong={wrong} at="registry.ca" change={(ca) => put({ ca })} />
+      <CertificateText label={messages.ca} value={registry.ca} wrong={errors} at="registry.ca" change={(ca) => update({ ca })} />
       <div className="row-of">
-        <FromFile label={words.caFile} take={file.run} busy={file.busy} />
+        <FromFile label={messages.caFile} take={loadFile.run} busy={loadFile.busy} />
       </div>
-      <ProblemList problems={file.problems} />
+      <ProblemList problems={loadFile.problems} />
     </>
   );
 }
 
-/** The login; the password goes directly into the vault. */
-function Robot({ draft, registry, put, wrong }: RegistryEditing) {
-  const words = useWords(registryWords);
+/** The robot account's login; the password goes directly into the vault. */
+function RegistryLogin({ draft, registry, put: update, wrong: errors }: RegistryEditing) {
+  const messages = useWords(registryWords);
   const store = useClusterStore();
-  const [kept, again] = useKeptSecrets();
+  const [storedSecrets, refetch] = useKeptSecrets();
   const secrets = registrySecrets(draft);
-  const onKept = () => {
-    again();
+  const handleSaved = () => {
+    refetch();
     store.getState().forgetRegistry();
   };
   return (
     <>
       <div className="fields pairs">
         <DraftText
-          label={words.user}
-          hint={words.userHint}
+          label={messages.user}
+          hint={messages.userHint}
           value={registry.user}
-          wrong={wrong}
+          wrong={errors}
           at="registry.user"
-          change={(user) => put({ user })}
+          change={(user) => update({ user })}
         />
         {secrets.map((secret) => (
           <SecretInput
             key={secret.name}
             secret={secret}
-            kept={kept?.has(secret.name) ?? false}
+            kept={storedSecrets?.has(secret.name) ?? false}
             at="registry.secret"
-            onKept={onKept}
+            onKept={handleSaved}
           />
         ))}
         <DraftText
-          label={words.tokenHost}
-          hint={words.tokenHostHint}
+          label={messages.tokenHost}
+          hint={messages.tokenHostHint}
           value={registry.tokenHost ?? ''}
-          wrong={wrong}
+          wrong={errors}
           at="registry.tokenHost"
-          change={(tokenHost) => put({ tokenHost })}
+          change={(tokenHost) => update({ tokenHost })}
         />
       </div>
-      {secrets.some(({ name }) => kept?.has(name) === false) && (
+      {secrets.some(({ name }) => storedSecrets?.has(name) === false) && (
         <p role="status">
-          <span className="chip warn">{words.passwordMissing}</span>
+          <span className="chip warn">{messages.passwordMissing}</span>
         </p>
       )}
     </>

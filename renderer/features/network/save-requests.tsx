@@ -12,23 +12,23 @@ import { useCluster } from '../../store/use-cluster.tsx';
 
 type Sheet = Input<'documents.workbook'>['sheets'][number];
 
-/** Workbooks for those who look after the firewalls of the site, and after its security agents. */
+/** Buttons that save workbooks for the site's administrators: the ports for firewalls, and an allowlist for security agents. */
 export function SaveRequests({ spec }: { readonly spec: ClusterSpec | undefined }) {
-  const words = useWords(networkWords);
+  const messages = useWords(networkWords);
   const language = useLanguage();
   const manifest = useCluster(({ bundle }) => (bundle.state === 'open' ? bundle.manifest : undefined));
   return (
     <div className="fields pairs">
       <SaveSheet
         file="ports"
-        label={words.connections}
-        hint={words.connectionsHint}
+        label={messages.connections}
+        hint={messages.connectionsHint}
         sheet={spec && (() => connectionSheet(spec, language))}
       />
       <SaveSheet
         file="allowlist"
-        label={words.allowlist}
-        hint={words.allowlistHint}
+        label={messages.allowlist}
+        hint={messages.allowlistHint}
         sheet={spec && manifest && (() => allowlistSheet(allowlistOf(spec, manifest), language))}
       />
     </div>
@@ -44,14 +44,14 @@ function SaveSheet({
   readonly file: string;
   readonly label: string;
   readonly hint: string;
-  /** Undefined while it cannot be made. */
+  /** Undefined while the sheet cannot be built. */
   readonly sheet: (() => Sheet) | undefined;
 }) {
   const name = useCluster(({ summary }) => summary.name);
   const save = useAction(async (engine, signal) => {
     if (sheet === undefined) return;
-    const made = await engine['documents.workbook']({ name: `${name}-${file}`, sheets: [sheet()] }, signal);
-    saveBytes(made.name, [made.content]);
+    const workbook = await engine['documents.workbook']({ name: `${name}-${file}`, sheets: [sheet()] }, signal);
+    saveBytes(workbook.name, [workbook.content]);
   });
   return (
     <div className="stack">

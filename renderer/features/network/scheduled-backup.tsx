@@ -3,42 +3,42 @@ import { backup as schema } from '../../../shared/spec/cluster-spec.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
-import type { DraftEditing } from './draft-editing.ts';
+import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
 
 const intervals = schema.shape.interval.unwrap().options;
 
-/** How often the masters make a backup by themselves, and how many they keep. */
-export function ScheduledBackup({ draft, edit, wrong }: DraftEditing) {
-  const words = useWords(networkWords);
+/** The interval and retention of the masters' scheduled backups. */
+export function ScheduledBackup({ draft, edit, wrong: errors }: DraftEditing) {
+  const messages = useWords(networkWords);
   const backup = draft.backup ?? { interval: '', retention: '' };
-  const put = (change: Partial<typeof backup>) => edit((held) => ({ ...held, backup: { ...backup, ...change } }));
+  const update = (change: Partial<typeof backup>) => edit((previous) => ({ ...previous, backup: { ...backup, ...change } }));
   const isOn = backup.interval !== '';
   return (
-    <Panel title={words.backup}>
+    <Panel title={messages.backup}>
       <div className="fields pairs">
         <Select
-          label={words.interval}
+          label={messages.interval}
           data-field="backup.interval"
           value={backup.interval}
           data={[
-            { value: '', label: words.never },
-            ...intervals.map((value) => ({ value, label: words.everyHours(Number(value.replace('h', ''))) })),
+            { value: '', label: messages.never },
+            ...intervals.map((value) => ({ value, label: messages.everyHours(Number(value.replace('h', ''))) })),
           ]}
-          onChange={(interval) => put({ interval: interval ?? '' })}
+          onChange={(interval) => update({ interval: interval ?? '' })}
         />
         {isOn && (
           <DraftText
-            label={words.retention}
+            label={messages.retention}
             usual="14"
             value={backup.retention}
-            wrong={wrong}
+            wrong={errors}
             at="backup.retention"
-            change={(retention) => put({ retention })}
+            change={(retention) => update({ retention })}
           />
         )}
       </div>
-      {isOn && <p className="quiet">{words.backupMeans}</p>}
+      {isOn && <p className="quiet">{messages.backupHint}</p>}
     </Panel>
   );
 }

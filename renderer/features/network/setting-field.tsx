@@ -2,7 +2,7 @@ import { Checkbox, Select } from '@mantine/core';
 import { isChecked, textOf, withChecked, withValue } from '../../../shared/spec/draft/form-values.ts';
 import type { FormField } from '../../../shared/spec/form-fields.ts';
 import { useLanguage } from '../../locales/language.tsx';
-import type { DraftEditing } from './draft-editing.ts';
+import type { DraftEditing } from '../nodes/field-problems.ts';
 import { DraftText } from './draft-text.tsx';
 import { fieldError } from './field-error.ts';
 import { useFixed } from './use-fixed.ts';
@@ -13,52 +13,52 @@ export const isCheckbox = ({ type, checked }: FormField): boolean => type === 'b
 /** The control of a setting, generated from its schema entry. */
 export function SettingField({
   field,
-  usual = field.usual,
+  usual: defaultValue = field.usual,
   draft,
   edit,
-  wrong,
+  wrong: errors,
 }: DraftEditing & {
   readonly field: FormField;
   /** The default to show, if it depends on another setting. */
   readonly usual?: string | undefined;
 }) {
   const language = useLanguage();
-  const { draftField: at, type, choices, choiceLabels } = field;
-  const fixed = useFixed()(at);
+  const { draftField: fieldPath, type, choices, choiceLabels } = field;
+  const immutableProps = useFixed()(fieldPath);
   const [label, hint] = [field.label[language], field.hint?.[language]];
-  const change = (value: string) => edit((held) => withValue(held, field, value));
+  const change = (value: string) => edit((previous) => withValue(previous, field, value));
   if (isCheckbox(field))
     return (
       <Checkbox
         label={label}
-        data-field={at}
-        description={fixed.description ?? hint}
-        error={fieldError(wrong, at, language)}
+        data-field={fieldPath}
+        description={immutableProps.description ?? hint}
+        error={fieldError(errors, fieldPath, language)}
         checked={isChecked(draft, field)}
-        onChange={({ currentTarget: { checked } }) => edit((held) => withChecked(held, field, checked))}
+        onChange={({ currentTarget: { checked } }) => edit((previous) => withChecked(previous, field, checked))}
       />
     );
   if (type === 'choice')
     return (
       <Select
         label={label}
-        data-field={at}
+        data-field={fieldPath}
         description={hint}
-        value={textOf(draft, field) || usual}
+        value={textOf(draft, field) || defaultValue}
         data={choices.map((value) => ({ value, label: choiceLabels?.[value]?.[language] ?? value }))}
-        error={fieldError(wrong, at, language)}
-        onChange={(value) => change(value ?? usual)}
-        {...fixed}
+        error={fieldError(errors, fieldPath, language)}
+        onChange={(value) => change(value ?? defaultValue)}
+        {...immutableProps}
       />
     );
   return (
     <DraftText
       label={label}
       {...(hint !== undefined && { hint })}
-      usual={usual}
+      usual={defaultValue}
       value={textOf(draft, field)}
-      wrong={wrong}
-      at={at}
+      wrong={errors}
+      at={fieldPath}
       change={change}
     />
   );

@@ -4,20 +4,20 @@ import { fieldWords } from '../../locales/fields.ts';
 import { useWords } from '../../locales/language.tsx';
 import { useCluster } from '../../store/use-cluster.tsx';
 
-/** How a field is marked whose value a deployed cluster keeps, whatever is entered. */
+/** The input props that mark a field as immutable after the deployment. */
 export interface Fixed {
   readonly description?: string;
   readonly classNames?: { readonly input: string };
 }
 
 /** Marks fields, by their paths in the draft, that cannot be changed once the cluster is deployed. */
-export function useFixed(): (at: string) => Fixed {
-  const words = useWords(fieldWords);
-  const stands = useCluster(({ summary }) => summary.stands);
-  return (at) => {
-    const rule = changeableOf({ path: pathOfField(at), node: undefined });
+export function useFixed(): (fieldPath: string) => Fixed {
+  const messages = useWords(fieldWords);
+  const isDeployed = useCluster(({ summary }) => summary.stands);
+  return (fieldPath) => {
+    const rule = changeableOf({ path: pathOfField(fieldPath), node: undefined });
     return rule === 'never' || rule === 'not-yet'
-      ? { description: words.fixed, ...(stands && { classNames: { input: 'fixed' } }) }
+      ? { description: messages.immutable, ...(isDeployed && { classNames: { input: 'fixed' } }) }
       : {};
   };
 }

@@ -5,48 +5,48 @@ import { fieldsIn, formField } from '../../../shared/spec/form-fields.ts';
 import { Panel } from '../../components/panel.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { networkWords } from '../../locales/network.ts';
-import type { DraftEditing } from './draft-editing.ts';
+import type { DraftEditing } from '../nodes/field-problems.ts';
 import { SettingField } from './setting-field.tsx';
 
-const usual = terms['year-1'];
+const defaults = terms['year-1'];
 const autoRenew = formField('certificates.autoRenew');
 
-/** How long the certificates of the cluster are valid, and what that means; other numbers of days are entered under Advanced. */
-export function Validity({ draft, edit, wrong }: Pick<DraftEditing, 'draft' | 'edit' | 'wrong'>) {
-  const words = useWords(networkWords);
+/** Selects the certificates' validity period and explains it. Custom periods are entered under Advanced. */
+export function Validity({ draft, edit, wrong: errors }: Pick<DraftEditing, 'draft' | 'edit' | 'wrong'>) {
+  const messages = useWords(networkWords);
   const { algorithm, authorities, leaves } = draft.certificates ?? { algorithm: '', authorities: '', leaves: '' };
-  const daysOf = (typed: string, unless: number) => (typed.trim() === '' ? unless : Number(typed));
-  const term = termOf({ authorities: daysOf(authorities, usual.authorities), leaves: daysOf(leaves, usual.leaves) });
-  const typed = (days: number, unless: number) => (days === unless ? '' : String(days));
+  const parseDays = (text: string, defaultDays: number) => (text.trim() === '' ? defaultDays : Number(text));
+  const term = termOf({ authorities: parseDays(authorities, defaults.authorities), leaves: parseDays(leaves, defaults.leaves) });
+  const formatDays = (days: number, defaultDays: number) => (days === defaultDays ? '' : String(days));
   const choose = (to: Term) =>
-    edit((held) => ({
-      ...held,
+    edit((previous) => ({
+      ...previous,
       certificates: {
         algorithm,
-        authorities: typed(terms[to].authorities, usual.authorities),
-        leaves: typed(terms[to].leaves, usual.leaves),
+        authorities: formatDays(terms[to].authorities, defaults.authorities),
+        leaves: formatDays(terms[to].leaves, defaults.leaves),
       },
     }));
   const offered: readonly Term[] = ['year-1', 'years-10', 'years-100'];
-  const other = { value: 'other', label: words.otherTerm };
+  const other = { value: 'other', label: messages.otherTerm };
   const offersRenewal = term === 'year-1' || term === undefined || isChecked(draft, autoRenew);
   const fields = fieldsIn('validity').filter((field) => field !== autoRenew || offersRenewal);
   return (
-    <Panel title={words.validity}>
+    <Panel title={messages.validity}>
       <SegmentedControl
-        aria-label={words.validity}
+        aria-label={messages.validity}
         value={term ?? other.value}
-        data={[...offered.map((value) => ({ value, label: words.terms[value] })), ...(term === undefined ? [other] : [])]}
+        data={[...offered.map((value) => ({ value, label: messages.terms[value] })), ...(term === undefined ? [other] : [])]}
         onChange={(value) => {
           const chosen = offered.find((one) => one === value);
           if (chosen) choose(chosen);
         }}
       />
-      <p className="quiet hint">{words.termMeans[term ?? 'other']}</p>
-      {draft.parent !== undefined && <p className="quiet hint">{words.termOfParent}</p>}
+      <p className="quiet hint">{messages.termHints[term ?? 'other']}</p>
+      {draft.parent !== undefined && <p className="quiet hint">{messages.termOfParent}</p>}
       {fields.map((field) => (
         <Box key={field.path} mt="md">
-          <SettingField field={field} draft={draft} edit={edit} wrong={wrong} />
+          <SettingField field={field} draft={draft} edit={edit} wrong={errors} />
         </Box>
       ))}
     </Panel>

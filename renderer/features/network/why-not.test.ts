@@ -26,6 +26,6 @@ test.each([
   ['portRange', '32767-30000', { is: 'reversed', meant: '30000-32767' }],
   ['portRange', '30000', undefined],
   ['port', '0', undefined],
-] as const)('%s: %s', (format, typed, why) => {
-  expect(whyNot(format, typed)).toEqual(why);
+] as const)('diagnoses the invalid %s %s', (format, value, mistake) => {
+  expect(whyNot(format, value)).toEqual(mistake);
 });

@@ -8,19 +8,19 @@ export type WhyNot =
   | { readonly is: 'host-bits' | 'reversed'; readonly meant: string };
 
 /** Finds such a mistake; undefined if the description of the format is better. */
-export function whyNot(format: Format, typed: string): WhyNot | undefined {
+export function whyNot(format: Format, value: string): WhyNot | undefined {
   switch (format) {
     case 'address':
-      return ofHost(typed);
+      return diagnoseHost(value);
     case 'addressOrName':
     case 'dnsName':
-      return ofHost(typed) ?? ofCharacters(typed, /^[a-z0-9.-]*$/);
+      return diagnoseHost(value) ?? diagnoseCharacters(value, /^[a-z0-9.-]*$/);
     case 'cidr':
-      return ofNetwork(typed);
+      return diagnoseCidr(value);
     case 'path':
-      return ofPath(typed);
+      return diagnosePath(value);
     case 'portRange': {
-      const [, from, to] = /^(\d+)-(\d+)$/.exec(typed) ?? [];
+      const [, from, to] = /^(\d+)-(\d+)$/.exec(value) ?? [];
       const isReversed = from !== undefined && to !== undefined && Number(from) > Number(to) && Number(from) <= 65_535;
       return isReversed ? { is: 'reversed', meant: `${to}-${from}` } : undefined;
     }
@@ -29,33 +29,33 @@ export function whyNot(format: Format, typed: string): WhyNot | undefined {
   }
 }
 
-const isIpv6 = (typed: string): boolean => ipaddr.IPv6.isValid(typed.replace(/^\[|\](:\d+)?$|\/\d+$/g, ''));
+const isIpv6 = (value: string): boolean => ipaddr.IPv6.isValid(value.replace(/^\[|\](:\d+)?$|\/\d+$/g, ''));
 
-function ofHost(typed: string): WhyNot | undefined {
-  const [part] = /^[a-z]+:\/\//i.exec(typed) ?? /\/.*$/.exec(typed) ?? [];
+function diagnoseHost(value: string): WhyNot | undefined {
+  const [part] = /^[a-z]+:\/\//i.exec(value) ?? /\/.*$/.exec(value) ?? [];
   if (part !== undefined) return { is: 'too-much', part };
-  if (isIpv6(typed)) return { is: 'ipv6' };
-  const [port] = /:\d*$/.exec(typed) ?? [];
+  if (isIpv6(value)) return { is: 'ipv6' };
+  const [port] = /:\d*$/.exec(value) ?? [];
   if (port !== undefined) return { is: 'too-much', part: port };
-  return /^[\d.]+$/.test(typed) ? { is: 'numbers' } : undefined;
+  return /^[\d.]+$/.test(value) ? { is: 'numbers' } : undefined;
 }
 
-function ofNetwork(typed: string): WhyNot | undefined {
-  if (isIpv6(typed)) return { is: 'ipv6' };
-  if (ipaddr.IPv4.isValidFourPartDecimal(typed)) return { is: 'no-prefix' };
-  if (!ipaddr.IPv4.isValidCIDRFourPartDecimal(typed)) return undefined;
-  const [, prefix = ''] = typed.split('/');
-  return { is: 'host-bits', meant: `${ipaddr.IPv4.networkAddressFromCIDR(typed).toString()}/${prefix}` };
+function diagnoseCidr(value: string): WhyNot | undefined {
+  if (isIpv6(value)) return { is: 'ipv6' };
+  if (ipaddr.IPv4.isValidFourPartDecimal(value)) return { is: 'no-prefix' };
+  if (!ipaddr.IPv4.isValidCIDRFourPartDecimal(value)) return undefined;
+  const [, prefix = ''] = value.split('/');
+  return { is: 'host-bits', meant: `${ipaddr.IPv4.networkAddressFromCIDR(value).toString()}/${prefix}` };
 }
 
-function ofPath(typed: string): WhyNot | undefined {
-  if (/^\/+$/.test(typed)) return { is: 'whole-disk' };
-  if (!typed.startsWith('/')) return { is: 'relative' };
-  if (/(^|\/)\.\.?(\/|$)/.test(typed)) return { is: 'dots' };
-  return ofCharacters(typed, /^[A-Za-z0-9._@%+=,/-]*$/);
+function diagnosePath(value: string): WhyNot | undefined {
+  if (/^\/+$/.test(value)) return { is: 'whole-disk' };
+  if (!value.startsWith('/')) return { is: 'relative' };
+  if (/(^|\/)\.\.?(\/|$)/.test(value)) return { is: 'dots' };
+  return diagnoseCharacters(value, /^[A-Za-z0-9._@%+=,/-]*$/);
 }
 
-function ofCharacters(typed: string, allowed: RegExp): WhyNot | undefined {
-  if (allowed.test(typed)) return undefined;
-  return { is: allowed.test(typed.toLowerCase()) ? 'capitals' : 'characters' };
+function diagnoseCharacters(value: string, allowed: RegExp): WhyNot | undefined {
+  if (allowed.test(value)) return undefined;
+  return { is: allowed.test(value.toLowerCase()) ? 'capitals' : 'characters' };
 }

@@ -7,9 +7,9 @@ import { nodesWords } from '../../locales/nodes.ts';
 import type { FieldProblems } from './field-problems.ts';
 import { SecretInput } from './secret-input.tsx';
 
-const auths = ['password', 'key', 'agent', 'keyboard-interactive'] as const;
-const becomes = ['none', 'sudo', 'su'] as const;
-type Auth = (typeof auths)[number];
+const authMethods = ['password', 'key', 'agent', 'keyboard-interactive'] as const;
+const becomeMethods = ['none', 'sudo', 'su'] as const;
+type Auth = (typeof authMethods)[number];
 
 /** The names of the secrets in the vault, and a function to call after adding one. */
 export interface Kept {
@@ -17,15 +17,15 @@ export interface Kept {
   readonly again: () => void;
 }
 
-interface Shared {
+interface LoginFieldProps {
   readonly secrets: readonly NeededSecret[];
   readonly kept: Kept;
   readonly wrong: FieldProblems;
-  /** The prefix of these fields in `wrong`: `access`, `bastion`, `KEY/access`. */
+  /** The prefix of these fields in `errors`: `access`, `bastion`, `KEY/access`. */
   readonly at: string;
 }
 
-const usefulError = (problems: readonly Problem[] | undefined, language: 'en' | 'zh'): string | undefined => {
+const firstErrorText = (problems: readonly Problem[] | undefined, language: 'en' | 'zh'): string | undefined => {
   const first = problems?.[0];
   return first && first.code !== 'spec.missing' ? explainInWindow(first, language).expected : undefined;
 };
@@ -35,25 +35,25 @@ export function AccessFields({
   access,
   change,
   ...shared
-}: Shared & { readonly access: AccessDraft; readonly change: (to: AccessDraft) => void }) {
-  const words = useWords(nodesWords);
-  const { become, becomeSamePassword: same } = access;
+}: LoginFieldProps & { readonly access: AccessDraft; readonly change: (to: AccessDraft) => void }) {
+  const messages = useWords(nodesWords);
+  const { become, becomeSamePassword: usesSamePassword } = access;
   const hasPassword = access.auth === 'password' || access.auth === 'keyboard-interactive';
   return (
     <div className="fields access">
-      <Login login={access} change={(login) => change({ ...access, ...login })} userHint={words.userHint} {...shared} />
+      <Login login={access} change={(login) => change({ ...access, ...login })} userHint={messages.userHint} {...shared} />
       <Select
-        label={words.become}
+        label={messages.become}
         data-field={`${shared.at}.become`}
         value={become}
-        data={becomes.map((value) => ({ value, label: words.becomes[value] }))}
-        onChange={(value) => change({ ...access, become: becomes.find((b) => b === value) ?? become })}
+        data={becomeMethods.map((value) => ({ value, label: messages.becomes[value] }))}
+        onChange={(value) => change({ ...access, become: becomeMethods.find((b) => b === value) ?? become })}
       />
       {become !== 'none' && (hasPassword || become === 'sudo') && (
         <Checkbox
           className="beside"
-          label={hasPassword ? words.samePassword(become) : words.noPassword}
-          checked={same}
+          label={hasPassword ? messages.samePassword(become) : messages.noPassword}
+          checked={usesSamePassword}
           onChange={(event) => change({ ...access, becomeSamePassword: event.currentTarget.checked })}
         />
       )}
@@ -62,7 +62,7 @@ export function AccessFields({
   );
 }
 
-/** A host without anything typed. */
+/** An empty jump host. */
 export const emptyHop: HopDraft = { address: '', port: '', user: 'root', auth: 'password' };
 
 /** The bastion, through which the other hosts are reached, and a jump host before it. */
@@ -70,14 +70,14 @@ export function BastionFields({
   bastion,
   change,
   ...shared
-}: Omit<Shared, 'at'> & { readonly bastion: BastionDraft; readonly change: (to: BastionDraft) => void }) {
-  const words = useWords(nodesWords);
+}: Omit<LoginFieldProps, 'at'> & { readonly bastion: BastionDraft; readonly change: (to: BastionDraft) => void }) {
+  const messages = useWords(nodesWords);
   const language = useLanguage();
   return (
     <>
       <div className="fields access hop">
         <Hop
-          label={words.bastionAddress}
+          label={messages.bastionAddress}
           hop={bastion}
           change={(hop) => change({ ...bastion, ...hop })}
           {...shared}
@@ -85,18 +85,18 @@ export function BastionFields({
         />
         <TextInput
           className="two"
-          label={words.bastionLogin}
-          description={words.bastionLoginHint}
+          label={messages.bastionLogin}
+          description={messages.bastionLoginHint}
           inputWrapperOrder={['label', 'input', 'description', 'error']}
           data-field="bastion.login"
           value={bastion.login ?? ''}
           placeholder="{bastion}@{user}@{host}"
-          error={usefulError(shared.wrong.get('bastion.login'), language)}
+          error={firstErrorText(shared.wrong.get('bastion.login'), language)}
           onChange={(event) => change({ ...bastion, login: event.currentTarget.value })}
         />
       </div>
       <Checkbox
-        label={words.via}
+        label={messages.via}
         data-field="bastion.via"
         checked={bastion.via !== undefined}
         onChange={({ currentTarget: { checked } }) => change({ ...bastion, via: checked ? emptyHop : undefined })}
@@ -104,7 +104,7 @@ export function BastionFields({
       {bastion.via && (
         <div className="fields access hop">
           <Hop
-            label={words.viaAddress}
+            label={messages.viaAddress}
             hop={bastion.via}
             change={(via) => change({ ...bastion, via })}
             {...shared}
@@ -121,13 +121,13 @@ function Hop({
   hop,
   change,
   ...shared
-}: Shared & { readonly label: string; readonly hop: HopDraft; readonly change: (to: HopDraft) => void }) {
-  const words = useWords(nodesWords);
+}: LoginFieldProps & { readonly label: string; readonly hop: HopDraft; readonly change: (to: HopDraft) => void }) {
+  const messages = useWords(nodesWords);
   const language = useLanguage();
   const field = (key: 'address' | 'port') => ({
     'data-field': `${shared.at}.${key}`,
     value: hop[key],
-    error: usefulError(shared.wrong.get(`${shared.at}.${key}`), language),
+    error: firstErrorText(shared.wrong.get(`${shared.at}.${key}`), language),
   });
   const secrets = shared.secrets.filter(({ place }) => place.field === `${shared.at}.auth`);
   return (
@@ -138,7 +138,7 @@ function Hop({
         onChange={(event) => change({ ...hop, address: event.currentTarget.value })}
       />
       <TextInput
-        label={words.port}
+        label={messages.port}
         placeholder="22"
         {...field('port')}
         onChange={(event) => change({ ...hop, port: event.currentTarget.value })}
@@ -155,32 +155,32 @@ function Login({
   change,
   userHint,
   ...shared
-}: Shared & { readonly login: LoginDraft; readonly change: (to: LoginDraft) => void; readonly userHint?: string }) {
-  const words = useWords(nodesWords);
+}: LoginFieldProps & { readonly login: LoginDraft; readonly change: (to: LoginDraft) => void; readonly userHint?: string }) {
+  const messages = useWords(nodesWords);
   const language = useLanguage();
   const choose = (auth: Auth) => change({ user: login.user, auth, secrets: undefined });
   return (
     <>
       <TextInput
-        label={words.user}
+        label={messages.user}
         data-field={`${shared.at}.user`}
         title={userHint}
         value={login.user}
-        error={usefulError(shared.wrong.get(`${shared.at}.user`), language)}
+        error={firstErrorText(shared.wrong.get(`${shared.at}.user`), language)}
         onChange={(event) => change({ ...login, user: event.currentTarget.value })}
       />
       <Select
-        label={words.auth}
+        label={messages.auth}
         data-field={`${shared.at}.auth`}
         value={login.auth}
-        data={auths.map((value) => ({ value, label: words.auths[value] }))}
-        onChange={(value) => choose(auths.find((a) => a === value) ?? login.auth)}
+        data={authMethods.map((value) => ({ value, label: messages.auths[value] }))}
+        onChange={(value) => choose(authMethods.find((a) => a === value) ?? login.auth)}
       />
       <Secrets {...shared} uses={['password', 'key', 'passphrase']} />
       {login.auth === 'key' && (
         <Checkbox
           className="beside"
-          label={words.hasPassphrase}
+          label={messages.hasPassphrase}
           checked={login.passphrase ?? false}
           onChange={(event) => change({ ...login, passphrase: event.currentTarget.checked })}
         />
@@ -189,7 +189,9 @@ function Login({
   );
 }
 
-const Secrets = ({ secrets, kept, uses }: Shared & { readonly uses: readonly NeededSecret['use'][] }) =>
+const Secrets = ({ secrets, kept: storedSecrets, uses }: LoginFieldProps & { readonly uses: readonly NeededSecret['use'][] }) =>
   secrets
     .filter(({ use }) => uses.includes(use))
-    .map((secret) => <SecretInput key={secret.name} secret={secret} kept={kept.names.has(secret.name)} onKept={kept.again} />);
+    .map((secret) => (
+      <SecretInput key={secret.name} secret={secret} kept={storedSecrets.names.has(secret.name)} onKept={storedSecrets.again} />
+    ));

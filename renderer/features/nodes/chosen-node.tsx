@@ -9,25 +9,28 @@ import { AccessFields, type Kept } from './access-fields.tsx';
 import type { FieldProblems } from './field-problems.ts';
 import { gridColumns } from './grid-model.ts';
 import { HostDetails } from './host-state.tsx';
-import { useNeeded } from './use-needed.ts';
+import { useNeeded } from './secret-input.tsx';
 import type { NodeEdits } from './use-node-edits.ts';
 
 /** The errors in a row by column. Missing values are not listed, and errors of the login are shown at its fields. */
-function RowProblems({ of, wrong }: { readonly of: string; readonly wrong: FieldProblems }) {
-  const words = useWords(nodesWords);
+function RowProblems({ of: rowKey, wrong: errors }: { readonly of: string; readonly wrong: FieldProblems }) {
+  const messages = useWords(nodesWords);
   const language = useLanguage();
-  const said = new Set(
+  const texts = new Set(
     gridColumns.flatMap((column) =>
-      (wrong.get(`${of}/${column}`) ?? [])
+      (errors.get(`${rowKey}/${column}`) ?? [])
         .filter(({ code }) => code !== 'spec.missing')
         .map((problem) =>
-          words.wrongIn(words.columns[column], problem.code === 'spec.duplicate' ? words.taken : expectedOf(problem, language)),
+          messages.columnError(
+            messages.columns[column],
+            problem.code === 'spec.duplicate' ? messages.duplicate : expectedOf(problem, language),
+          ),
         ),
     ),
   );
   return (
     <ul className="row-problems" role="status">
-      {[...said].map((text) => (
+      {[...texts].map((text) => (
         <li key={text}>{text}</li>
       ))}
     </ul>
@@ -37,8 +40,8 @@ function RowProblems({ of, wrong }: { readonly of: string; readonly wrong: Field
 /** The selected node: its own login, and everything that is known about its host. */
 export function ChosenNode({
   node,
-  kept,
-  wrong,
+  kept: storedSecrets,
+  wrong: errors,
   edits,
   survey,
 }: {
@@ -48,44 +51,44 @@ export function ChosenNode({
   readonly edits: NodeEdits;
   readonly survey: (only: readonly string[]) => void;
 }) {
-  const words = useWords(nodesWords);
-  const common = useDraft((draft) => draft.access);
+  const messages = useWords(nodesWords);
+  const commonAccess = useDraft((draft) => draft.access);
   const host = useCluster((state) => (node ? state.hosts.get(node.name) : undefined));
   const forgetHosts = useCluster((state) => state.forgetHosts);
-  const needed = useNeeded();
-  if (!node) return edits.nodes.length > 0 && <p className="quiet">{words.noneChosen}</p>;
+  const requiredSecrets = useNeeded();
+  if (!node) return edits.nodes.length > 0 && <p className="quiet">{messages.noneChosen}</p>;
   const change = (access: NodeDraft['access']) =>
-    edits.change((held) =>
-      held.map((row) => {
+    edits.change((previous) =>
+      previous.map((row) => {
         if (row.key !== node.key) return row;
         return { ...row, access };
       }),
     );
-  const tryAgain = () => {
-    kept.again();
+  const handleSecretSaved = () => {
+    storedSecrets.again();
     forgetHosts([node.name]);
   };
   return (
     <Panel
-      title={words.chosen(node.name === '' ? node.address : node.name)}
+      title={messages.chosen(node.name === '' ? node.address : node.name)}
       aside={
         <Checkbox
-          label={words.ownAccess}
+          label={messages.ownAccess}
           checked={node.access !== undefined}
           onChange={({ currentTarget: { checked } }) => {
-            change(checked ? { ...common, secrets: undefined } : undefined);
+            change(checked ? { ...commonAccess, secrets: undefined } : undefined);
           }}
         />
       }
     >
-      <RowProblems of={node.key} wrong={wrong} />
+      <RowProblems of={node.key} wrong={errors} />
       {node.access && (
         <AccessFields
           access={node.access}
           change={change}
-          secrets={needed.filter(({ place }) => place.node === node.key)}
-          kept={{ ...kept, again: tryAgain }}
-          wrong={wrong}
+          secrets={requiredSecrets.filter(({ place }) => place.node === node.key)}
+          kept={{ ...storedSecrets, again: handleSecretSaved }}
+          wrong={errors}
           at={`${node.key}/access`}
         />
       )}

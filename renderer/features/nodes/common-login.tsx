@@ -5,23 +5,24 @@ import { nodesWords } from '../../locales/nodes.ts';
 import { useDraft, useEdit } from '../../store/use-cluster.tsx';
 import { AccessFields, BastionFields, emptyHop, type Kept } from './access-fields.tsx';
 import type { FieldProblems } from './field-problems.ts';
-import { useNeeded } from './use-needed.ts';
+import { useNeeded } from './secret-input.tsx';
 
 /** The login for all nodes without their own, and the bastion. */
-export function CommonLogin({ kept, wrong }: { readonly kept: Kept; readonly wrong: FieldProblems }) {
-  const words = useWords(nodesWords);
+export function CommonLogin({ kept: storedSecrets, wrong: errors }: { readonly kept: Kept; readonly wrong: FieldProblems }) {
+  const messages = useWords(nodesWords);
   const edit = useEdit();
   const access = useDraft((draft) => draft.access);
   const bastion = useDraft((draft) => draft.bastion);
-  const needed = useNeeded();
-  const of = (field: string) => needed.filter(({ place }) => place.node === undefined && place.field.startsWith(`${field}.`));
+  const requiredSecrets = useNeeded();
+  const secretsFor = (field: string) =>
+    requiredSecrets.filter(({ place }) => place.node === undefined && place.field.startsWith(`${field}.`));
   return (
     <Panel
-      title={words.login}
+      title={messages.login}
       aside={
         <Checkbox
-          label={words.bastion}
-          description={words.bastionHint}
+          label={messages.bastion}
+          description={messages.bastionHint}
           data-field="bastion"
           checked={bastion !== undefined}
           onChange={({ currentTarget: { checked } }) =>
@@ -36,18 +37,18 @@ export function CommonLogin({ kept, wrong }: { readonly kept: Kept; readonly wro
       <AccessFields
         access={access}
         change={(to) => edit((draft) => ({ ...draft, access: to }))}
-        secrets={of('access')}
-        kept={kept}
-        wrong={wrong}
+        secrets={secretsFor('access')}
+        kept={storedSecrets}
+        wrong={errors}
         at="access"
       />
       {bastion && (
         <BastionFields
           bastion={bastion}
           change={(to) => edit((draft) => ({ ...draft, bastion: to }))}
-          secrets={of('bastion')}
-          kept={kept}
-          wrong={wrong}
+          secrets={secretsFor('bastion')}
+          kept={storedSecrets}
+          wrong={errors}
         />
       )}
     </Panel>

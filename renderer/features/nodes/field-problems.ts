@@ -3,31 +3,44 @@ import type { DraftSpec, FieldProblem } from '../../../shared/spec/draft/spec.ts
 import type { Problem } from '../../../shared/problems/problem.ts';
 import { useDraft } from '../../store/use-cluster.tsx';
 import { specFrom } from '../../store/use-spec.ts';
+import type { Draft } from '../../../shared/spec/draft/draft.ts';
 
 /** Errors by field: `network.podSubnet`, or `KEY/address` for a column of a row. */
 export type FieldProblems = ReadonlyMap<string, readonly Problem[]>;
 
 /** Assigns problems to their fields. */
 export const byField = (problems: readonly FieldProblem[]): FieldProblems => {
-  const found = new Map<string, Problem[]>();
+  const grouped = new Map<string, Problem[]>();
   for (const { problem, places } of problems)
     for (const { field, node } of places) {
-      const at = node === undefined ? field : `${node}/${field}`;
-      const held = found.get(at);
-      if (held) held.push(problem);
-      else found.set(at, [problem]);
+      const key = node === undefined ? field : `${node}/${field}`;
+      const existing = grouped.get(key);
+      if (existing) existing.push(problem);
+      else grouped.set(key, [problem]);
     }
-  return found;
+  return grouped;
 };
+
+interface ValidatedDraft {
+  readonly made: DraftSpec;
+  readonly wrong: FieldProblems;
+}
 
 /**
  * The spec of the draft, and its errors by field. With hundreds of nodes they are updated a moment after typing, so that typing
  * stays fast.
  */
-export function useDraftSpec(): { readonly made: DraftSpec; readonly wrong: FieldProblems } {
-  const draft = useDeferredValue(useDraft((whole) => whole));
-  return useMemo(() => {
-    const made = specFrom(draft);
-    return { made, wrong: byField('problems' in made ? made.problems : []) };
+export function useDraftSpec(): ValidatedDraft {
+  const draft = useDeferredValue(useDraft((draft) => draft));
+  return useMemo((): ValidatedDraft => {
+    const draftSpec = specFrom(draft);
+    return { made: draftSpec, wrong: byField('problems' in draftSpec ? draftSpec.problems : []) };
   }, [draft]);
+}
+
+/** The props of a form section: the draft, a function to edit it, and its errors by field. */
+export interface DraftEditing {
+  readonly draft: Draft;
+  readonly edit: (change: (draft: Draft) => Draft) => void;
+  readonly wrong: FieldProblems;
 }

@@ -9,12 +9,12 @@ import type { FieldProblems } from './field-problems.ts';
 import type { Cursor } from './grid-keys.ts';
 
 /**
- * Leads to nodes in a long table: the next with a typed text, and the next with a problem. Rows are not hidden, since edits and
- * selections are about neighbours.
+ * Jumps to the next node that matches a search or has a problem. Rows are never hidden, because edits and selections span
+ * adjacent rows.
  */
 export function FindNode({
   nodes,
-  wrong,
+  wrong: errors,
   cursor,
   move,
 }: {
@@ -23,46 +23,46 @@ export function FindNode({
   readonly cursor: Cursor;
   readonly move: (cursor: Cursor) => void;
 }) {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const hosts = useCluster((state) => state.hosts);
-  const [typed, setTyped] = useState('');
+  const [query, setQuery] = useState('');
   if (nodes.length <= mostWithoutFilter) return null;
-  const rowsWrong = new Set([...wrong.keys()].flatMap((place) => (place.includes('/') ? [place.split('/')[0]] : [])));
-  const invalid = nodes.filter(({ key, name }) => hosts.get(name)?.state === 'failed' || rowsWrong.has(key));
-  const found = typed.trim() === '' ? [] : wanted(nodes, typed, textIn);
-  /** The first of these below the cursor, or else the first of all. */
-  const toNext = (among: readonly NodeDraft[]) => {
-    const rows = among.map((node) => nodes.indexOf(node));
+  const invalidRowKeys = new Set([...errors.keys()].flatMap((place) => (place.includes('/') ? [place.split('/')[0]] : [])));
+  const invalid = nodes.filter(({ key, name }) => hosts.get(name)?.state === 'failed' || invalidRowKeys.has(key));
+  const matches = query.trim() === '' ? [] : wanted(nodes, query, textIn);
+  /** Moves to the first candidate below the cursor, wrapping around. */
+  const moveToNext = (candidates: readonly NodeDraft[]) => {
+    const rows = candidates.map((node) => nodes.indexOf(node));
     const row = rows.find((one) => one > cursor.at.row) ?? rows[0];
     if (row === undefined) return;
-    const at = { row, column: cursor.at.column };
-    move({ at, anchor: at });
+    const cell = { row, column: cursor.at.column };
+    move({ at: cell, anchor: cell });
   };
   return (
     <form
       className="buttons"
       onSubmit={(event) => {
         event.preventDefault();
-        toNext(found);
+        moveToNext(matches);
       }}
     >
       <TextInput
         className="filter"
         size="xs"
         type="search"
-        aria-label={words.find}
-        placeholder={words.find}
-        value={typed}
-        onChange={(event) => setTyped(event.currentTarget.value)}
+        aria-label={messages.find}
+        placeholder={messages.find}
+        value={query}
+        onChange={(event) => setQuery(event.currentTarget.value)}
       />
-      {typed.trim() !== '' && (
+      {query.trim() !== '' && (
         <span className="quiet number" role="status">
-          {found.length}
+          {matches.length}
         </span>
       )}
       {invalid.length > 0 && (
-        <Button size="xs" variant="default" onClick={() => toNext(invalid)}>
-          {words.nextInvalid(invalid.length)}
+        <Button size="xs" variant="default" onClick={() => moveToNext(invalid)}>
+          {messages.nextInvalid(invalid.length)}
         </Button>
       )}
     </form>

@@ -19,35 +19,46 @@ interface GridCellProps {
   readonly onChoose: (extend: boolean) => void;
   readonly onBegin: () => void;
   /**
-   * Ends editing with a new text (undefined restores the old one), and says where the cursor goes; undefined if the person has gone elsewhere
-   * already, perhaps out of the table.
+   * Ends editing with the new text (undefined cancels). `to` is the cursor's offset; undefined if the focus has already moved
+   * elsewhere, perhaps out of the table.
    */
   readonly onEnd: (text: string | undefined, to: Cell | undefined) => void;
 }
 
 /** A cell of the table, shown or edited; its tooltip has the error. */
-export function GridCell({ id, node, column, problems, active, chosen, editing, onChoose, onBegin, onEnd }: GridCellProps) {
-  const words = useWords(nodesWords);
+export function GridCell({
+  id,
+  node,
+  column,
+  problems,
+  active,
+  chosen: isSelected,
+  editing,
+  onChoose: onSelect,
+  onBegin: onStartEditing,
+  onEnd,
+}: GridCellProps) {
+  const messages = useWords(nodesWords);
   const language = useLanguage();
   const first = problems?.[0];
   const missing = first?.code === 'spec.missing';
-  const said = first && explainInWindow(first, language);
-  const text = node && column === 'roles' ? words.roles[node.roles] : model.cellText(node, column);
-  const state = `${active ? ' active' : ''}${chosen ? ' chosen' : ''}${missing ? ' missing' : first ? ' wrong' : ''}`;
+  const explanation = first && explainInWindow(first, language);
+  const text = node && column === 'roles' ? messages.roles[node.roles] : model.cellText(node, column);
+  const state = `${active ? ' active' : ''}${isSelected ? ' chosen' : ''}${missing ? ' missing' : first ? ' wrong' : ''}`;
   return (
     <span
       id={id}
       role="gridcell"
-      aria-selected={chosen}
+      aria-selected={isSelected}
       aria-invalid={first !== undefined && !missing ? true : undefined}
       className={`c-${column}${state}`}
-      title={said && `${said.what}: ${said.found}\n${said.expected}`.replaceAll('`', '')}
+      title={explanation && `${explanation.what}: ${explanation.found}\n${explanation.expected}`.replaceAll('`', '')}
       onMouseDown={(event) => {
-        if (editing === undefined) onChoose(event.shiftKey);
+        if (editing === undefined) onSelect(event.shiftKey);
       }}
-      onDoubleClick={onBegin}
+      onDoubleClick={onStartEditing}
     >
-      {editing === undefined ? text : <CellInput label={words.columns[column]} text={editing} onEnd={onEnd} />}
+      {editing === undefined ? text : <CellInput label={messages.columns[column]} text={editing} onEnd={onEnd} />}
     </span>
   );
 }
@@ -63,10 +74,10 @@ function CellInput({
 }) {
   const [value, setValue] = useState(text);
   const ended = useRef(false);
-  const end = (to: string | undefined, where?: Cell) => {
+  const end = (to: string | undefined, offset?: Cell) => {
     if (ended.current) return;
     ended.current = true;
-    onEnd(to, where);
+    onEnd(to, offset);
   };
   return (
     <input
@@ -76,7 +87,7 @@ function CellInput({
       autoComplete="off"
       spellCheck={false}
       onChange={(event) => setValue(event.currentTarget.value)}
-      // where only the window loses the focus, editing goes on
+      // keep editing if only the window lost the focus
       onBlur={({ currentTarget }) => document.activeElement !== currentTarget && end(value)}
       onKeyDown={(event) => {
         if (event.nativeEvent.isComposing) return;

@@ -11,7 +11,7 @@ export interface Cursor {
 }
 export const selected = ({ at, anchor }: Cursor): Block => blockOf(at, anchor);
 
-/** What the keyboard commands change. */
+/** The grid state and operations that key handling needs. */
 export interface KeyTools {
   readonly cursor: Cursor;
   readonly nodes: readonly NodeDraft[];
@@ -24,7 +24,10 @@ export interface KeyTools {
 }
 
 /** Handles a key while no cell is being edited; returns whether it did anything. Tab leaves the table like any other control. */
-export function keyed(event: KeyboardEvent, { cursor, nodes, edits, go, begin, present, move, columns }: KeyTools): boolean {
+export function keyed(
+  event: KeyboardEvent,
+  { cursor, nodes, edits, go: moveTo, begin: startEditing, present: currentText, move, columns }: KeyTools,
+): boolean {
   const { row, column } = cursor.at;
   const block = selected(cursor);
   const extend = event.shiftKey;
@@ -38,14 +41,14 @@ export function keyed(event: KeyboardEvent, { cursor, nodes, edits, go, begin, p
     PageDown: [12, 0],
   };
   const arrow = arrows[event.key];
-  if (arrow) go(row + arrow[0], column + arrow[1], extend);
-  else if (event.key === 'Home') go(command ? 0 : row, 0, extend);
-  else if (event.key === 'End') go(command ? nodes.length : row, columns - 1, extend);
-  else if (event.key === 'Enter' || event.key === 'F2') begin(present());
-  else if (event.key === 'Delete' || event.key === 'Backspace') edits.change((held) => model.clear(held, block));
-  else if (!command && event.key.length === 1 && !event.altKey) begin(event.key);
+  if (arrow) moveTo(row + arrow[0], column + arrow[1], extend);
+  else if (event.key === 'Home') moveTo(command ? 0 : row, 0, extend);
+  else if (event.key === 'End') moveTo(command ? nodes.length : row, columns - 1, extend);
+  else if (event.key === 'Enter' || event.key === 'F2') startEditing(currentText());
+  else if (event.key === 'Delete' || event.key === 'Backspace') edits.change((previous) => model.clear(previous, block));
+  else if (!command && event.key.length === 1 && !event.altKey) startEditing(event.key);
   else if (!command) return false;
-  else if (event.key === 'd') edits.change((held) => model.fillDown(held, block));
+  else if (event.key === 'd') edits.change((previous) => model.fillDown(previous, block));
   else if (event.key === 'a')
     move({ anchor: { row: 0, column: 0 }, at: { row: Math.max(0, nodes.length - 1), column: columns - 1 } });
   else if (event.key === 'z' && !extend) edits.undo?.();

@@ -17,36 +17,42 @@ import {
 } from './grid-model.ts';
 
 const row = (key: string, fields: Partial<NodeDraft> = {}): NodeDraft => ({ ...emptyNode(key), ...fields });
-const two = [row('n1', { name: 'm1', address: '10.0.0.11', roles: 'master' }), row('n2', { name: 'w1', address: '10.0.0.21' })];
-const shown = (nodes: readonly NodeDraft[]) => nodes.map((n) => `${n.key} ${n.name} ${n.address} ${n.roles}`);
-const at = (r: number, column: (typeof gridColumns)[number]) => ({ row: r, column: gridColumns.indexOf(column) });
+const twoNodes = [
+  row('n1', { name: 'm1', address: '10.0.0.11', roles: 'master' }),
+  row('n2', { name: 'w1', address: '10.0.0.21' }),
+];
+const describeRows = (nodes: readonly NodeDraft[]) => nodes.map((n) => `${n.key} ${n.name} ${n.address} ${n.roles}`);
+const cellAt = (r: number, column: (typeof gridColumns)[number]) => ({ row: r, column: gridColumns.indexOf(column) });
 
-describe('typing', () => {
+describe('typing into the node table', () => {
   test('below the last row adds a row, which gets a name together with its address', () => {
-    expect(shown(typeInto(two, at(2, 'address'), '10.0.0.22'))).toEqual([...shown(two), 'n3 worker01 10.0.0.22 worker']);
-    expect(typeInto(two, at(2, 'address'), ' ')).toEqual(two);
+    expect(describeRows(typeInto(twoNodes, cellAt(2, 'address'), '10.0.0.22'))).toEqual([
+      ...describeRows(twoNodes),
+      'n3 worker01 10.0.0.22 worker',
+    ]);
+    expect(typeInto(twoNodes, cellAt(2, 'address'), ' ')).toEqual(twoNodes);
   });
   test('a range of addresses adds rows with the same roles and new names', () => {
-    expect(shown(typeInto(two, at(0, 'address'), '10.0.0.11-13'))).toEqual([
+    expect(describeRows(typeInto(twoNodes, cellAt(0, 'address'), '10.0.0.11-13'))).toEqual([
       'n1 m1 10.0.0.11 master',
       'n3 master01 10.0.0.12 master',
       'n4 master02 10.0.0.13 master',
       'n2 w1 10.0.0.21 worker',
     ]);
   });
-  test('a range of names, and then one of addresses', () => {
-    const names = typeInto([], at(0, 'name'), 'node[01-03]');
+  test('a range of names adds a row for each name', () => {
+    const names = typeInto([], cellAt(0, 'name'), 'node[01-03]');
     expect(names.map(({ name }) => name)).toEqual(['node01', 'node02', 'node03']);
   });
-  test('roles by a letter or a word; other words change nothing', () => {
-    expect(typeInto(two, at(1, 'roles'), 'b')[1]?.roles).toBe('both');
-    expect(typeInto(two, at(1, 'roles'), '主节点')[1]?.roles).toBe('master');
-    expect(typeInto(two, at(1, 'roles'), 'x')[1]?.roles).toBe('worker');
+  test('a letter or a word sets the role, and other text changes nothing', () => {
+    expect(typeInto(twoNodes, cellAt(1, 'roles'), 'b')[1]?.roles).toBe('both');
+    expect(typeInto(twoNodes, cellAt(1, 'roles'), '主节点')[1]?.roles).toBe('master');
+    expect(typeInto(twoNodes, cellAt(1, 'roles'), 'x')[1]?.roles).toBe('worker');
   });
 });
 
 test('cells are pasted at the cursor, also beyond the end of the table', () => {
-  expect(shown(paste(two, at(1, 'name'), 'a\t10.0.0.1\tmaster\nb\t10.0.0.2\tworker'))).toEqual([
+  expect(describeRows(paste(twoNodes, cellAt(1, 'name'), 'a\t10.0.0.1\tmaster\nb\t10.0.0.2\tworker'))).toEqual([
     'n1 m1 10.0.0.11 master',
     'n2 a 10.0.0.1 master',
     'n3 b 10.0.0.2 worker',
@@ -79,15 +85,15 @@ test('filling down continues the numbers in names and addresses, and repeats eve
 });
 
 test('cells can be cleared and rows removed', () => {
-  expect(clear(two, blockOf(at(0, 'address'), at(1, 'address'))).map((n) => n.address)).toEqual(['', '']);
-  expect(shown(withoutRows(two, blockOf(at(0, 'name'), at(0, 'name'))))).toEqual(['n2 w1 10.0.0.21 worker']);
+  expect(clear(twoNodes, blockOf(cellAt(0, 'address'), cellAt(1, 'address'))).map((n) => n.address)).toEqual(['', '']);
+  expect(describeRows(withoutRows(twoNodes, blockOf(cellAt(0, 'name'), cellAt(0, 'name'))))).toEqual(['n2 w1 10.0.0.21 worker']);
 });
 
 test('any typed or pasted text gives valid rows with unique keys', () => {
   const text = fc.oneof(fc.string(), fc.constantFrom('10.0.0.1-99', 'n[1-9]', 'a\tb\nc', '10.0.0.1-10.255.255.255'));
   fc.assert(
     fc.property(text, text, fc.nat(12), (first, second, column) => {
-      const nodes = paste(typeInto(two, { row: 2, column: column % 10 }, first), { row: 1, column: column % 10 }, second);
+      const nodes = paste(typeInto(twoNodes, { row: 2, column: column % 10 }, first), { row: 1, column: column % 10 }, second);
       for (const n of nodes) expect(nodeDraft.parse(n)).toEqual(n);
       expect(new Set(nodes.map(({ key }) => key)).size).toBe(nodes.length);
       expect(nodes.length).toBeLessThanOrEqual(5000);
@@ -95,15 +101,15 @@ test('any typed or pasted text gives valid rows with unique keys', () => {
   );
 });
 
-test('a pasted table with a header is a list to import; cells and a single line are not', () => {
+test('a pasted table with a header row is detected as an import; plain cells and a single line are not', () => {
   expect(hasHeader('name\taddress\troles\nm1\t10.0.0.11\tmaster')).toBe(true);
   expect(hasHeader('主机名,IP地址\nm1,10.0.0.11')).toBe(true);
   expect(hasHeader('m1\t10.0.0.11\nm2\t10.0.0.12')).toBe(false);
   expect(hasHeader('name\taddress')).toBe(false);
 });
 
-test('what is no role is told, wherever the block with it begins', () => {
-  expect(strangeRoles(at(0, 'name'), 'm1\t10.0.0.11\tmaster\nw1\t10.0.0.12\tdatabase')).toEqual(['database']);
-  expect(strangeRoles(at(0, 'roles'), 'worker\nqueue\nqueue\n')).toEqual(['queue']);
-  expect(strangeRoles(at(0, 'address'), '10.0.0.11')).toEqual([]);
+test('reports invalid roles, whichever column the pasted block starts in', () => {
+  expect(strangeRoles(cellAt(0, 'name'), 'm1\t10.0.0.11\tmaster\nw1\t10.0.0.12\tdatabase')).toEqual(['database']);
+  expect(strangeRoles(cellAt(0, 'roles'), 'worker\nqueue\nqueue\n')).toEqual(['queue']);
+  expect(strangeRoles(cellAt(0, 'address'), '10.0.0.11')).toEqual([]);
 });

@@ -52,8 +52,8 @@ function withText(node: NodeDraft, column: GridColumn, text: string): NodeDraft 
   return { ...node, roles: rolesOf(text) ?? node.roles };
 }
 
-/** Adds new rows up to this one. */
-function upTo(nodes: Nodes, rows: number): NodeDraft[] {
+/** Appends empty rows until there are `rows` of them. */
+function padRows(nodes: Nodes, rows: number): NodeDraft[] {
   const missing = Math.min(rows, limits.nodes) - nodes.length;
   return missing <= 0 ? [...nodes] : [...nodes, ...freeKeys(nodes, missing).map(emptyNode)];
 }
@@ -61,20 +61,21 @@ function upTo(nodes: Nodes, rows: number): NodeDraft[] {
 /** Changes the text of a cell. In the columns for names and addresses a range becomes several rows. */
 export function typeInto(nodes: Nodes, { row, column }: Cell, text: string): NodeDraft[] {
   if (row >= nodes.length && text.trim() === '') return [...nodes];
-  const all = upTo(nodes, row + 1);
+  const all = padRows(nodes, row + 1);
   const node = all[row];
   if (!node) return all;
-  const at = columnAt(column);
-  const expanded = at === 'name' || at === 'address' ? expand(text, limits.nodes - all.length + 1) : { all: [text] };
-  if ('wrong' in expanded || expanded.all.length < 2) all[row] = withText(node, at, text);
+  const columnName = columnAt(column);
+  const expanded =
+    columnName === 'name' || columnName === 'address' ? expand(text, limits.nodes - all.length + 1) : { all: [text] };
+  if ('wrong' in expanded || expanded.all.length < 2) all[row] = withText(node, columnName, text);
   else {
     // the rows for a range of addresses get names from the row's own range, or new ones
-    const names = at === 'address' ? expand(node.name, limits.nodes) : { all: [] };
+    const names = columnName === 'address' ? expand(node.name, limits.nodes) : { all: [] };
     const keys = freeKeys(all, expanded.all.length - 1);
     const rows = expanded.all.map((value, i): NodeDraft => {
       const name = 'all' in names && names.all.length === expanded.all.length ? (names.all[i] ?? '') : i === 0 ? node.name : '';
-      const own = { ...node, key: i === 0 ? node.key : (keys[i - 1] ?? node.key), name };
-      return withText(own, at, value);
+      const copy = { ...node, key: i === 0 ? node.key : (keys[i - 1] ?? node.key), name };
+      return withText(copy, columnName, value);
     });
     all.splice(row, 1, ...rows);
   }
@@ -84,35 +85,35 @@ export function typeInto(nodes: Nodes, { row, column }: Cell, text: string): Nod
 /** Names rows that have an address but no name. */
 export function withNames(nodes: Nodes): NodeDraft[] {
   const addressed = nodes.filter((node) => node.address.trim() !== '' && node.name === '');
-  const given = new Map(named(addressed, nodes).map((node) => [node.key, node]));
-  return nodes.map((node) => given.get(node.key) ?? node);
+  const namedByKey = new Map(named(addressed, nodes).map((node) => [node.key, node]));
+  return nodes.map((node) => namedByKey.get(node.key) ?? node);
 }
 
-const cellsIn = (text: string): readonly (readonly string[])[] =>
+const parseCells = (text: string): readonly (readonly string[])[] =>
   readDelimited(text, text.includes('\t') ? '\t' : separatorOf(text)).map((line) => line.cells);
 
 /** Whether the first row of a pasted table names its columns, so that it is a list to import and not cells. */
 export function hasHeader(text: string): boolean {
-  const [first = [], ...rows] = cellsIn(text);
+  const [first = [], ...rows] = parseCells(text);
   return rows.length > 0 && first.length > 1 && first.every((cell) => columnOf(cell) !== undefined);
 }
 
-/** What is no role among the cells that a text would put into the column for roles. */
-export function strangeRoles(at: Cell, text: string): string[] {
-  const column = gridColumns.indexOf('roles') - at.column;
-  const typed = cellsIn(text).map((cells) => cells[column]?.trim() ?? '');
-  return [...new Set(typed.filter((role) => role !== '' && rolesOf(role) === undefined))];
+/** Returns the invalid roles that pasting a text at a cell would put into the roles column. */
+export function strangeRoles(start: Cell, text: string): string[] {
+  const column = gridColumns.indexOf('roles') - start.column;
+  const values = parseCells(text).map((cells) => cells[column]?.trim() ?? '');
+  return [...new Set(values.filter((role) => role !== '' && rolesOf(role) === undefined))];
 }
 
 /** Pastes cells at the cursor, and adds rows if necessary. */
-export function paste(nodes: Nodes, at: Cell, text: string): NodeDraft[] {
-  const cells = cellsIn(text);
-  const all = upTo(nodes, at.row + cells.length);
+export function paste(nodes: Nodes, start: Cell, text: string): NodeDraft[] {
+  const cells = parseCells(text);
+  const all = padRows(nodes, start.row + cells.length);
   cells.forEach((line, i) => {
-    const row = all[at.row + i];
+    const row = all[start.row + i];
     if (row)
-      all[at.row + i] = line.reduce(
-        (node, value, j) => (at.column + j < gridColumns.length ? withText(node, columnAt(at.column + j), value) : node),
+      all[start.row + i] = line.reduce(
+        (node, value, j) => (start.column + j < gridColumns.length ? withText(node, columnAt(start.column + j), value) : node),
         row,
       );
   });
@@ -137,7 +138,7 @@ const quotedCell = (text: string): string => (/["\t\n]/.test(text) ? `"${text.re
 export const clear = (nodes: Nodes, block: Block): NodeDraft[] =>
   nodes.map((node, row) =>
     gridColumns.reduce(
-      (kept, column, i) => (inBlock(block, row, i) && column !== 'roles' ? withText(kept, column, '') : kept),
+      (updated, column, i) => (inBlock(block, row, i) && column !== 'roles' ? withText(updated, column, '') : updated),
       node,
     ),
   );
@@ -149,11 +150,11 @@ const numbered: ReadonlySet<GridColumn> = new Set(['name', 'address', 'nodeAddre
 export function fillDown(nodes: Nodes, { from, to }: Block): NodeDraft[] {
   const source = nodes[from.row];
   if (!source) return [...nodes];
-  return upTo(nodes, to.row + 1).map((node, row) => {
+  return padRows(nodes, to.row + 1).map((node, row) => {
     if (row <= from.row || row > to.row) return node;
-    return gridColumns.slice(from.column, to.column + 1).reduce((kept, column) => {
+    return gridColumns.slice(from.column, to.column + 1).reduce((updated, column) => {
       const text = cellText(source, column);
-      return withText(kept, column, numbered.has(column) ? numberedOn(text, row - from.row) : text);
+      return withText(updated, column, numbered.has(column) ? numberedOn(text, row - from.row) : text);
     }, node);
   });
 }

@@ -9,40 +9,39 @@ import { nodesWords } from '../../locales/nodes.ts';
 import type { HostState } from '../../store/hosts.ts';
 import { useCluster } from '../../store/use-cluster.tsx';
 
-const tone = { connecting: 'run', asking: 'warn', connected: 'run', known: 'ok', failed: 'bad' } as const;
+const tones = { connecting: 'run', asking: 'warn', connected: 'run', known: 'ok', failed: 'bad' } as const;
 
 /** The NIC with the node's address, or else the one of the default route. */
-const nicOf = ({ cards, defaultRoute }: HostFacts, address: string) =>
-  cards.find((card) => card.addresses.some((a) => a.address === address)) ??
-  cards.find(({ name }) => name === defaultRoute?.card);
+const findNic = ({ cards: nics, defaultRoute }: HostFacts, address: string) =>
+  nics.find((nic) => nic.addresses.some((a) => a.address === address)) ?? nics.find(({ name }) => name === defaultRoute?.card);
 
 /** The state of a host's connection in a word, and its main properties once they are known. */
 export function HostChip({ node: { name, address, nodeAddress } }: { readonly node: NodeDraft }) {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const language = useLanguage();
   const host = useCluster((state) => state.hosts.get(name));
   if (host === undefined) return null;
-  const spared = host.state === 'failed' ? host.problems.find((one) => one.code === 'ssh.credential-refused') : undefined;
-  if (spared !== undefined)
+  const loginSkipped = host.state === 'failed' ? host.problems.find((one) => one.code === 'ssh.credential-refused') : undefined;
+  if (loginSkipped !== undefined)
     return (
       <>
-        <span className="chip warn">{words.notTried}</span>
-        <Beside text={words.refusedElsewhere} />
+        <span className="chip warn">{messages.notTried}</span>
+        <TruncatedText text={messages.refusedElsewhere} />
       </>
     );
   return (
     <>
-      <span className={`chip ${tone[host.state]}`}>{words.states[host.state]}</span>
+      <span className={`chip ${tones[host.state]}`}>{messages.states[host.state]}</span>
       {host.state === 'failed' && (
-        <Beside text={host.problems.map((problem) => explainInWindow(problem, language).what)[0] ?? ''} />
+        <TruncatedText text={host.problems.map((problem) => explainInWindow(problem, language).what)[0] ?? ''} />
       )}
       {host.state === 'known' && (
-        <Beside
-          text={words.facts(
+        <TruncatedText
+          text={messages.facts(
             shortName(host.facts.os.name),
             host.facts.cpus,
             bytes(host.facts.memoryBytes, language),
-            nicOf(host.facts, nodeAddress === '' ? address : nodeAddress)?.name ?? '',
+            findNic(host.facts, nodeAddress === '' ? address : nodeAddress)?.name ?? '',
           )}
         />
       )}
@@ -51,7 +50,7 @@ export function HostChip({ node: { name, address, nodeAddress } }: { readonly no
 }
 
 /** Text that may be cut off in its column; the tooltip has all of it. */
-const Beside = ({ text }: { readonly text: string }) => (
+const TruncatedText = ({ text }: { readonly text: string }) => (
   <small className="quiet" title={text}>
     {text}
   </small>
@@ -60,12 +59,12 @@ const Beside = ({ text }: { readonly text: string }) => (
 /** Shortens `Debian GNU/Linux 12 (bookworm)` to Debian 12. */
 const shortName = (os: string): string => os.replace(' GNU/Linux', '').replace(/ \([^)]*\)$/, '');
 
-/** Everything that is known about a host: its facts, or why it was not reached and what to do. */
+/** A host's facts, or why it is unreachable and what to do. */
 export function HostDetails({ host, retry }: { readonly host: HostState | undefined; readonly retry: () => void }) {
-  const words = useWords(nodesWords);
-  if (host === undefined) return <p className="quiet">{words.neverTried}</p>;
+  const messages = useWords(nodesWords);
+  if (host === undefined) return <p className="quiet">{messages.neverTried}</p>;
   if (host.state === 'known') return <Facts facts={host.facts} />;
-  if (host.state !== 'failed') return <p role="status">{words.states[host.state]}…</p>;
+  if (host.state !== 'failed') return <p role="status">{messages.states[host.state]}…</p>;
   return (
     <>
       <div className="problems" role="alert">
@@ -80,23 +79,23 @@ export function HostDetails({ host, retry }: { readonly host: HostState | undefi
 }
 
 function Facts({ facts }: { readonly facts: HostFacts }) {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const language = useLanguage();
   return (
     <dl className="host-facts">
-      <dt>{words.os}</dt>
+      <dt>{messages.os}</dt>
       <dd>
         {facts.os.name} ({facts.arch})
       </dd>
-      <dt>{words.kernel}</dt>
+      <dt>{messages.kernel}</dt>
       <dd>{facts.kernel}</dd>
-      <dt>{words.cpus}</dt>
+      <dt>{messages.cpus}</dt>
       <dd>{facts.cpus}</dd>
-      <dt>{words.memory}</dt>
+      <dt>{messages.memory}</dt>
       <dd>{bytes(facts.memoryBytes, language)}</dd>
-      <dt>{words.columns.hostname}</dt>
+      <dt>{messages.columns.hostname}</dt>
       <dd>{facts.hostname}</dd>
-      <dt>{words.cards}</dt>
+      <dt>{messages.nics}</dt>
       <dd>
         {facts.cards
           .filter(({ name }) => name !== 'lo')

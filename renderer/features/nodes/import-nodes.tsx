@@ -17,7 +17,7 @@ import { useClusterStore } from '../../store/use-cluster.tsx';
 import { decodeFile } from '../../../shared/spec/import/decode-file.ts';
 import { ImportPreview } from './import-preview.tsx';
 
-/** What was given: text that can be edited, and how a file had it encoded; a workbook's sheets; or a file that is neither. */
+/** The input of an import: editable text with the encoding of its file, a workbook's sheets, or an unsupported file. */
 export type Given =
   | { readonly text: string; readonly encoding?: string }
   | { readonly sheets: readonly WorkbookSheet[] }
@@ -26,92 +26,92 @@ export type Given =
 interface Props {
   readonly taken: readonly NodeDraft[];
   readonly add: (imported: Imported) => void;
-  /** What the dialog shows; it is closed without it. */
+  /** The dialog is open while this is set. */
   readonly given: Given | undefined;
-  readonly give: (given: Given | undefined) => void;
+  readonly give: (source: Given | undefined) => void;
 }
 
-function importGiven(given: Given, taken: readonly NodeDraft[]): Imported {
-  if ('refused' in given) return refused(given.refused);
-  return 'sheets' in given ? importWorkbook(given.sheets, taken) : importText(given.text, taken);
+function importFromSource(source: Given, existingNodes: readonly NodeDraft[]): Imported {
+  if ('refused' in source) return refused(source.refused);
+  return 'sheets' in source ? importWorkbook(source.sheets, existingNodes) : importText(source.text, existingNodes);
 }
 
 /** Imports nodes from pasted text, a file, or a workbook that the customer has filled in, with a preview. */
-export function ImportNodes({ taken, add, given, give: setGiven }: Props) {
-  const words = useWords(nodesWords);
+export function ImportNodes({ taken: existingNodes, add, given: source, give: onSourceChange }: Props) {
+  const messages = useWords(nodesWords);
   const common = useWords(shared);
   const language = useLanguage();
   const store = useClusterStore();
   const [withSettings, setWithSettings] = useState(true);
-  const close = () => setGiven(undefined);
-  const found = useMemo(() => importGiven(given ?? { text: '' }, taken), [given, taken]);
-  const imported = withSettings ? found : { ...found, settings: [] };
+  const close = () => onSourceChange(undefined);
+  const parsed = useMemo(() => importFromSource(source ?? { text: '' }, existingNodes), [source, existingNodes]);
+  const imported = withSettings ? parsed : { ...parsed, settings: [] };
   const template = useAction(async (engine, signal) => {
     const { name, content } = await engine['documents.nodeTemplate']({ language }, signal);
     saveBytes(name, [content]);
   });
-  const open = useAction(async (engine, signal, file: File) => {
+  const openFile = useAction(async (engine, signal, file: File) => {
     if (file.size > limits.fileBytes) throw new ProblemError(listTooLarge(file.size));
     const content = await file.arrayBuffer();
     const decoded = decodeFile(new Uint8Array(content));
-    if ('isWorkbook' in decoded) setGiven(await engine['documents.readNodes']({ content: base64(content) }, signal));
-    else setGiven(decoded);
+    if ('isWorkbook' in decoded) onSourceChange(await engine['documents.readNodes']({ content: toBase64(content) }, signal));
+    else onSourceChange(decoded);
   });
-  const put = useAction(async (engine, signal) => {
+  const applyImport = useAction(async (engine, signal) => {
     const { dir } = store.getState().summary;
     for (const { name, value } of imported.secrets) await engine['secrets.set']({ dir, name, value }, signal);
     add(imported);
     close();
   });
   const accept = '.xlsx,.csv,.tsv,.txt,.ini,.yaml,.yml,.json,.cfg,.conf';
-  const { choose, input } = useChooseFile({ label: words.importFile, accept, take: open.run });
+  const { choose, input } = useChooseFile({ label: messages.importFile, accept, take: openFile.run });
   const count = imported.nodes.length;
-  const isBlank = given !== undefined && 'text' in given && given.text.trim() === '';
+  const isBlank = source !== undefined && 'text' in source && source.text.trim() === '';
   return (
     <>
       <Menu position="bottom-end">
         <Menu.Target>
-          <Button variant="default" size="xs" loading={open.busy || template.busy}>
-            {words.importMenu}
+          <Button variant="default" size="xs" loading={openFile.busy || template.busy}>
+            {messages.importMenu}
           </Button>
         </Menu.Target>
         <Menu.Dropdown>
-          <Menu.Item onClick={() => setGiven({ text: '' })}>{words.importText}</Menu.Item>
-          <Menu.Item onClick={choose}>{words.importFile}</Menu.Item>
-          <Menu.Item onClick={() => template.run()}>{words.template}</Menu.Item>
+          <Menu.Item onClick={() => onSourceChange({ text: '' })}>{messages.importText}</Menu.Item>
+          <Menu.Item onClick={choose}>{messages.importFile}</Menu.Item>
+          <Menu.Item onClick={() => template.run()}>{messages.template}</Menu.Item>
         </Menu.Dropdown>
       </Menu>
       {input}
-      <ProblemList problems={[...open.problems, ...template.problems]} />
+      <ProblemList problems={[...openFile.problems, ...template.problems]} />
       <Modal
-        opened={given !== undefined}
+        opened={source !== undefined}
         onClose={close}
-        title={words.importTitle}
+        title={messages.importTitle}
         size="xl"
         closeButtonProps={{ 'aria-label': common.close }}
       >
         <div className="importing">
-          <p className="quiet">{words.importLead}</p>
-          {given !== undefined && 'text' in given && (
+          <p className="quiet">{messages.importLead}</p>
+          {source !== undefined && 'text' in source && (
             <Textarea
-              label={words.importLabel}
-              description={given.encoding === 'GB18030' ? words.importEncoding : undefined}
+              label={messages.importLabel}
+              description={source.encoding === 'GB18030' ? messages.importEncoding : undefined}
               rows={6}
-              value={given.text}
+              value={source.text}
               spellCheck={false}
               data-autofocus
-              onChange={(event) => setGiven({ text: event.currentTarget.value })}
+              onChange={(event) => onSourceChange({ text: event.currentTarget.value })}
             />
           )}
-          {!isBlank && <ImportPreview imported={found} withSettings={withSettings} takeSettings={setWithSettings} />}
-          <ProblemList problems={put.problems} />
+          {!isBlank && <ImportPreview imported={parsed} withSettings={withSettings} takeSettings={setWithSettings} />}
+          <ProblemList problems={applyImport.problems} />
           <div className="dialog-actions">
-            {imported.secrets.length > 0 && <span className="quiet">{words.importSecrets(imported.secrets.length)}</span>}
+            {imported.secrets.length > 0 && <span className="quiet">{messages.importSecrets(imported.secrets.length)}</span>}
             <Button variant="default" onClick={close}>
               {common.cancel}
             </Button>
-            <Button disabled={isBlank || isEmpty(imported)} loading={put.busy} onClick={() => put.run()}>
-              {words.importDo(count)}
+            <Button disabled={isBlank || isEmpty(imported)} loading={applyImport.busy} onClick={() => applyImport.run()}>
+              {messages.importSubmit(count)}
             </Button>
           </div>
         </div>
@@ -120,7 +120,7 @@ export function ImportNodes({ taken, add, given, give: setGiven }: Props) {
   );
 }
 
-function base64(buffer: ArrayBuffer): string {
+function toBase64(buffer: ArrayBuffer): string {
   let binary = '';
   for (const byte of new Uint8Array(buffer)) binary += String.fromCharCode(byte);
   return btoa(binary);

@@ -16,36 +16,36 @@ import { shared } from '../../locales/shared.ts';
 import { gridColumns } from './grid-model.ts';
 
 /** The maximum number of problems shown. */
-const mostProblems = 20;
-const mostRows = 100;
+const maxProblems = 20;
+const maxRows = 100;
 
 /** A preview of an import: the kind of list, what will be imported, and what will not. */
 export function ImportPreview({
   imported,
   withSettings,
-  takeSettings,
+  takeSettings: onWithSettingsChange,
 }: {
   readonly imported: Imported;
   readonly withSettings: boolean;
-  readonly takeSettings: (taken: boolean) => void;
+  readonly takeSettings: (checked: boolean) => void;
 }) {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const language = useLanguage();
-  const { kind, nodes, bastion, settings, assumed, left, problems } = imported;
-  const isTaken = nodes.length + settings.length > 0 || bastion !== undefined;
+  const { kind, nodes, bastion, settings, assumed, left: skipped, problems } = imported;
+  const hasContent = nodes.length + settings.length > 0 || bastion !== undefined;
   return (
     <>
-      <Wrong problems={problems} />
-      {(isTaken || left.length > 0) && (
+      <ImportProblems problems={problems} />
+      {(hasContent || skipped.length > 0) && (
         <div className="import-preview">
           <div className="stack">
-            {kind !== undefined && isTaken && <p>{words.importKind(fileKinds[kind].name[language])}</p>}
+            {kind !== undefined && hasContent && <p>{messages.importKind(fileKinds[kind].name[language])}</p>}
             {nodes.length > 0 && <Nodes nodes={nodes} />}
             {assumed.length > 0 && <Assumptions assumed={assumed} />}
-            {bastion && <p>{words.importBastion(bastion.address)}</p>}
-            {settings.length > 0 && <Settings settings={settings} taken={withSettings} take={takeSettings} />}
+            {bastion && <p>{messages.importBastion(bastion.address)}</p>}
+            {settings.length > 0 && <Settings settings={settings} taken={withSettings} take={onWithSettingsChange} />}
           </div>
-          {left.length > 0 && <NotTaken left={left} />}
+          {skipped.length > 0 && <SkippedItems left={skipped} />}
         </div>
       )}
     </>
@@ -55,17 +55,17 @@ export function ImportPreview({
 /**
  * The problems of a list. Problems of the same kind are shown once, with all their positions; a single problem is shown in full.
  */
-function Wrong({ problems }: { readonly problems: readonly Problem[] }) {
+function ImportProblems({ problems }: { readonly problems: readonly Problem[] }) {
   const language = useLanguage();
-  const words = useWords(shared);
+  const messages = useWords(shared);
   const [first] = problems;
   if (first === undefined) return null;
   if (problems.length === 1) return <ProblemCard problem={first} severity="warning" />;
   const kinds = new Map<string, { readonly text: ProblemText; readonly places: Set<string> }>();
-  for (const text of problems.slice(0, mostProblems).map((problem) => explainInWindow(problem, language))) {
+  for (const text of problems.slice(0, maxProblems).map((problem) => explainInWindow(problem, language))) {
     const kind = `${text.what} ${text.expected}`;
-    const held = kinds.get(kind);
-    if (held) held.places.add(text.found);
+    const existing = kinds.get(kind);
+    if (existing) existing.places.add(text.found);
     else kinds.set(kind, { text, places: new Set([text.found]) });
   }
   return (
@@ -74,13 +74,13 @@ function Wrong({ problems }: { readonly problems: readonly Problem[] }) {
         <section key={kind} className="problem warning">
           <h3>{text.what}</h3>
           <dl>
-            <dt>{words.found}</dt>
+            <dt>{messages.found}</dt>
             <dd>
               {[...places].map((place) => (
                 <div key={place}>{place}</div>
               ))}
             </dd>
-            <dt>{words.expected}</dt>
+            <dt>{messages.expected}</dt>
             <dd>{text.expected}</dd>
           </dl>
         </section>
@@ -91,33 +91,33 @@ function Wrong({ problems }: { readonly problems: readonly Problem[] }) {
 
 /** The rows as they will be in the table, with every column that has content. */
 function Nodes({ nodes }: { readonly nodes: readonly NodeDraft[] }) {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const columns = gridColumns.filter((column, i) => i < 3 || nodes.some((node) => node[column] !== ''));
-  const { shown, filter, more } = useLongList(nodes, { first: mostRows });
+  const { shown: visibleRows, filter, more: showMore } = useLongList(nodes, { first: maxRows });
   return (
-    <div className="found" tabIndex={0} role="region" aria-label={words.table}>
+    <div className="found" tabIndex={0} role="region" aria-label={messages.table}>
       {filter}
       <table className="plain">
         <thead>
           <tr>
             {columns.map((column) => (
               <th key={column} scope="col">
-                {words.columns[column]}
+                {messages.columns[column]}
               </th>
             ))}
           </tr>
         </thead>
         <tbody>
-          {shown.map((node) => (
+          {visibleRows.map((node) => (
             <tr key={node.key}>
               {columns.map((column) => (
-                <td key={column}>{column === 'roles' ? words.roles[node.roles] : node[column]}</td>
+                <td key={column}>{column === 'roles' ? messages.roles[node.roles] : node[column]}</td>
               ))}
             </tr>
           ))}
         </tbody>
       </table>
-      {more}
+      {showMore}
     </div>
   );
 }
@@ -125,18 +125,18 @@ function Nodes({ nodes }: { readonly nodes: readonly NodeDraft[] }) {
 /** The cluster's settings in the list. They are imported unless the user deselects them. */
 function Settings({
   settings,
-  taken,
-  take,
+  taken: isIncluded,
+  take: onChange,
 }: {
   readonly settings: readonly FoundSetting[];
   readonly taken: boolean;
-  readonly take: (taken: boolean) => void;
+  readonly take: (checked: boolean) => void;
 }) {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const language = useLanguage();
   return (
     <section className="stack">
-      <Checkbox label={words.importCluster} checked={taken} onChange={(event) => take(event.currentTarget.checked)} />
+      <Checkbox label={messages.importCluster} checked={isIncluded} onChange={(event) => onChange(event.currentTarget.checked)} />
       <dl className="found-settings">
         {settings.map(({ field, value, from }) => (
           <Fragment key={field}>
@@ -151,15 +151,15 @@ function Settings({
 
 /** The roles and names that the list does not state. */
 function Assumptions({ assumed }: { readonly assumed: readonly Assumed[] }) {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const language = useLanguage();
   return (
-    <section className="not-taken" tabIndex={0} aria-label={words.importAssumed}>
-      <h3>{words.importAssumed}</h3>
+    <section className="not-taken" tabIndex={0} aria-label={messages.importAssumed}>
+      <h3>{messages.importAssumed}</h3>
       <dl>
-        {assumed.map(({ why, nodes }) => (
-          <Fragment key={why}>
-            <dt>{assumptions[why][language]}</dt>
+        {assumed.map(({ why: reason, nodes }) => (
+          <Fragment key={reason}>
+            <dt>{assumptions[reason][language]}</dt>
             <dd className="mono">{nodes.join(', ')}</dd>
           </Fragment>
         ))}
@@ -169,22 +169,22 @@ function Assumptions({ assumed }: { readonly assumed: readonly Assumed[] }) {
 }
 
 /** What will not be imported, grouped by reason. */
-function NotTaken({ left }: { readonly left: readonly SkippedItem[] }) {
-  const words = useWords(nodesWords);
+function SkippedItems({ left: skipped }: { readonly left: readonly SkippedItem[] }) {
+  const messages = useWords(nodesWords);
   const language = useLanguage();
-  const whys = [...new Set(left.map(({ why }) => why))];
+  const skipReasons = [...new Set(skipped.map(({ why: reason }) => reason))];
   return (
-    <section className="not-taken" tabIndex={0} aria-label={words.importLeft}>
-      <h3>{words.importLeft}</h3>
+    <section className="not-taken" tabIndex={0} aria-label={messages.importSkipped}>
+      <h3>{messages.importSkipped}</h3>
       <dl>
-        {whys.map((why) => (
-          <Fragment key={why}>
-            <dt>{reasons[why][language]}</dt>
-            {left
-              .filter((one) => one.why === why)
-              .map((one) => (
-                <dd key={`${one.what} ${one.name}`} title={codeOfLeft(one)}>
-                  {subjects[one.what][language]} <span className="mono">{one.name}</span>
+        {skipReasons.map((reason) => (
+          <Fragment key={reason}>
+            <dt>{reasons[reason][language]}</dt>
+            {skipped
+              .filter((item) => item.why === reason)
+              .map((item) => (
+                <dd key={`${item.what} ${item.name}`} title={codeOfLeft(item)}>
+                  {subjects[item.what][language]} <span className="mono">{item.name}</span>
                 </dd>
               ))}
           </Fragment>

@@ -1,5 +1,5 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { Fragment, useDeferredValue, useEffect, useId, useRef, useState, type KeyboardEvent } from 'react';
+import { Fragment, useDeferredValue, useEffect, useId, useRef, useState, type KeyboardEvent, type RefObject } from 'react';
 import { useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';
 import type { FieldProblems } from './field-problems.ts';
@@ -8,7 +8,6 @@ import { keyed, selected, type Cursor } from './grid-keys.ts';
 import * as model from './grid-model.ts';
 import { firstColumns, gridColumns, inBlock } from './grid-model.ts';
 import { HostChip } from './host-state.tsx';
-import { useMoreToTheRight } from './use-more-to-the-right.ts';
 import type { NodeEdits } from './use-node-edits.ts';
 
 const rowHeight = 32;
@@ -20,15 +19,23 @@ interface GridProps {
   readonly move: (cursor: Cursor) => void;
   /** The number of visible columns. */
   readonly columns: number;
-  /** Takes a pasted table whose first row names its columns. */
+  /** Called with a pasted table that has a header row. */
   readonly takeTable: (text: string) => void;
-  /** Called with what was typed or pasted as a role and is none. */
+  /** Called with the invalid roles that were typed or pasted. */
   readonly tellStrange: (roles: readonly string[]) => void;
 }
 
 /** The node table, edited like a spreadsheet; it always has an empty row at the end. */
-export function NodeGrid({ edits, wrong, cursor, move, columns, takeTable, tellStrange }: GridProps) {
-  const words = useWords(nodesWords);
+export function NodeGrid({
+  edits,
+  wrong: errors,
+  cursor,
+  move,
+  columns,
+  takeTable: onPasteTable,
+  tellStrange: onInvalidRoles,
+}: GridProps) {
+  const messages = useWords(nodesWords);
   const { nodes, change } = edits;
   const { at } = cursor;
   const id = useId();
@@ -41,67 +48,76 @@ export function NodeGrid({ edits, wrong, cursor, move, columns, takeTable, tellS
     estimateSize: () => rowHeight,
     overscan: 6,
   });
-  // the page and the rows together are too much for one frame
+  // rendering the page and the rows together takes more than one frame
   const hasRows = useDeferredValue(true, false);
-  const shown = gridColumns.slice(0, columns);
+  const visibleColumns = gridColumns.slice(0, columns);
   const block = selected(cursor);
 
-  const more = useMoreToTheRight(scroller, columns);
+  const canScrollRight = useCanScrollRight(scroller, columns);
 
   useEffect(() => rows.scrollToIndex(at.row), [rows, at.row]);
   useEffect(() => {
     document.getElementById(`${id}-${at.row}-${at.column}`)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [id, at.row, at.column, hasRows]);
 
-  const go = (row: number, column: number, extend = false) => {
+  const moveTo = (row: number, column: number, extend = false) => {
     const to = { row: Math.max(0, Math.min(row, nodes.length)), column: Math.max(0, Math.min(column, columns - 1)) };
     move({ at: to, anchor: extend ? cursor.anchor : to });
   };
-  const put = (text: string) => {
+  const enterText = (text: string) => {
     const isTable = /[\t\n]/.test(text);
     if (isTable && model.hasHeader(text)) {
-      takeTable(text);
+      onPasteTable(text);
       return;
     }
-    tellStrange(model.strangeRoles(block.from, text));
-    change((held) => (isTable ? model.paste(held, block.from, text) : model.typeInto(held, at, text)));
+    onInvalidRoles(model.strangeRoles(block.from, text));
+    change((previous) => (isTable ? model.paste(previous, block.from, text) : model.typeInto(previous, at, text)));
   };
-  const begin = (text: string) => setEditing(text);
-  const end = (text: string | undefined, to: model.Cell | undefined) => {
+  const startEditing = (text: string) => setEditing(text);
+  const stopEditing = (text: string | undefined, to: model.Cell | undefined) => {
     setEditing(undefined);
-    if (text !== undefined) put(text);
+    if (text !== undefined) enterText(text);
     if (to === undefined) return;
-    go(at.row + to.row, at.column + to.column);
+    moveTo(at.row + to.row, at.column + to.column);
     grid.current?.focus();
   };
-  const choose = (row: number, column: number, extend: boolean) => {
-    // ends editing another cell while that is still the chosen one: its field is gone before it could tell
+  const select = (row: number, column: number, extend: boolean) => {
+    // commit the edit while its cell is still selected: the input would unmount before its blur event
     if (editing !== undefined && document.activeElement instanceof HTMLElement) document.activeElement.blur();
-    go(row, column, extend);
+    moveTo(row, column, extend);
   };
-  const present = () => model.cellText(nodes[at.row], gridColumns[at.column] ?? 'name');
+  const currentText = () => model.cellText(nodes[at.row], gridColumns[at.column] ?? 'name');
 
-  const onKey = (event: KeyboardEvent) => {
+  const handleKeyDown = (event: KeyboardEvent) => {
     if (editing !== undefined) return;
-    const done = keyed(event, { cursor, nodes, edits, go, begin, present, move, columns });
-    if (done) event.preventDefault();
+    const isHandled = keyed(event, {
+      cursor,
+      nodes,
+      edits,
+      go: moveTo,
+      begin: startEditing,
+      present: currentText,
+      move,
+      columns,
+    });
+    if (isHandled) event.preventDefault();
   };
 
   return (
-    <div className={more ? 'node-grid-frame goes-on' : 'node-grid-frame'}>
+    <div className={canScrollRight ? 'node-grid-frame goes-on' : 'node-grid-frame'}>
       <div className="node-grid" ref={scroller}>
         <div
           ref={grid}
           role="grid"
           tabIndex={0}
           data-field="nodes"
-          aria-label={words.grid}
+          aria-label={messages.grid}
           aria-rowcount={nodes.length + 2}
           aria-colcount={columns + 2}
           aria-multiselectable
           aria-activedescendant={`${id}-${at.row}-${at.column}`}
           className={`sheet columns-${columns}`}
-          onKeyDown={onKey}
+          onKeyDown={handleKeyDown}
           onCopy={(event) => {
             if (editing !== undefined) return;
             event.clipboardData.setData('text/plain', model.copy(nodes, block));
@@ -110,21 +126,21 @@ export function NodeGrid({ edits, wrong, cursor, move, columns, takeTable, tellS
           onPaste={(event) => {
             if (editing !== undefined) return;
             event.preventDefault();
-            put(event.clipboardData.getData('text/plain').replace(/\r?\n$/, ''));
+            enterText(event.clipboardData.getData('text/plain').replace(/\r?\n$/, ''));
           }}
         >
           <div role="row" aria-rowindex={1} className="line head">
             <span role="columnheader" className="index">
-              <span className="unseen">{words.row}</span>
+              <span className="unseen">{messages.row}</span>
             </span>
-            {shown.map((column, i) => (
+            {visibleColumns.map((column, i) => (
               <Fragment key={column}>
                 <span role="columnheader" className={`c-${column}`}>
-                  {words.columns[column]}
+                  {messages.columns[column]}
                 </span>
                 {i === firstColumns - 1 && (
                   <span role="columnheader" className="c-state">
-                    {words.state}
+                    {messages.state}
                   </span>
                 )}
               </Fragment>
@@ -144,19 +160,19 @@ export function NodeGrid({ edits, wrong, cursor, move, columns, takeTable, tellS
                   <span role="rowheader" className="index number">
                     {node ? index + 1 : '+'}
                   </span>
-                  {shown.map((column, i) => (
+                  {visibleColumns.map((column, i) => (
                     <Fragment key={column}>
                       <GridCell
                         id={`${id}-${index}-${i}`}
                         node={node}
                         column={column}
-                        problems={node ? wrong.get(`${node.key}/${column}`) : undefined}
+                        problems={node ? errors.get(`${node.key}/${column}`) : undefined}
                         active={at.row === index && at.column === i}
                         chosen={inBlock(block, index, i)}
                         editing={at.row === index && at.column === i ? editing : undefined}
-                        onChoose={(extend) => choose(index, i, extend)}
-                        onBegin={() => begin(model.cellText(node, column))}
-                        onEnd={end}
+                        onChoose={(extend) => select(index, i, extend)}
+                        onBegin={() => startEditing(model.cellText(node, column))}
+                        onEnd={stopEditing}
                       />
                       {i === firstColumns - 1 && (
                         <span role="gridcell" className="c-state">
@@ -170,8 +186,27 @@ export function NodeGrid({ edits, wrong, cursor, move, columns, takeTable, tellS
             })}
           </div>
         </div>
-        {nodes.length === 0 && <p className="first-row quiet">{words.newRow}</p>}
+        {nodes.length === 0 && <p className="first-row quiet">{messages.newRow}</p>}
       </div>
     </div>
   );
+}
+
+/** Whether a scrolling element has more content to the right; updated when `content` changes. */
+function useCanScrollRight(scroller: RefObject<HTMLElement | null>, content: unknown): boolean {
+  const [hasOverflow, setHasOverflow] = useState(false);
+  useEffect(() => {
+    const element = scroller.current;
+    if (!element) return;
+    const update = () => setHasOverflow(element.scrollWidth - element.clientWidth - element.scrollLeft > 1);
+    const observer = new ResizeObserver(update);
+    observer.observe(element);
+    element.addEventListener('scroll', update, { passive: true });
+    update();
+    return () => {
+      observer.disconnect();
+      element.removeEventListener('scroll', update);
+    };
+  }, [scroller, content]);
+  return hasOverflow;
 }

@@ -20,10 +20,10 @@ import type { NodeEdits } from './use-node-edits.ts';
 /** The node table with its toolbar, and how many failures its masters survive. */
 export function NodeTable({
   edits,
-  wrong,
+  wrong: errors,
   cursor,
   move,
-  kept,
+  kept: storedSecrets,
 }: {
   readonly edits: NodeEdits;
   readonly wrong: FieldProblems;
@@ -31,80 +31,80 @@ export function NodeTable({
   readonly move: (cursor: Cursor) => void;
   readonly kept: Kept;
 }) {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const common = useWords(shared);
   const edit = useEdit();
-  const stands = useCluster(({ summary }) => summary.stands);
-  const draft = useDraft((whole) => whole);
+  const isDeployed = useCluster(({ summary }) => summary.stands);
+  const draft = useDraft((current) => current);
   const { nodes, change, undo, redo } = edits;
   const [wide, setWide] = useState(() =>
     nodes.some((node) => gridColumns.slice(firstColumns).some((column) => node[column] !== '')),
   );
-  const [given, setGiven] = useState<Given | undefined>(undefined);
-  const [strange, setStrange] = useState<readonly string[]>([]);
+  const [importSource, setImportSource] = useState<Given | undefined>(undefined);
+  const [invalidRoles, setInvalidRoles] = useState<readonly string[]>([]);
   // a link may lead to a column that is not shown
   const isWide = wide || cursor.at.column >= firstColumns;
   const quorum = quorumOf(draft);
   const add = ({ nodes: rows, access, bastion, settings }: Imported) => {
-    change((held) => [...held, ...rows]);
-    edit((whole) => ({ ...withSettings(whole, settings), ...(access && { access }), ...(bastion && { bastion }) }));
-    kept.again();
+    change((previous) => [...previous, ...rows]);
+    edit((current) => ({ ...withSettings(current, settings), ...(access && { access }), ...(bastion && { bastion }) }));
+    storedSecrets.again();
   };
   return (
     <Panel
       flush
-      title={words.table}
+      title={messages.table}
       aside={
         <div className="grid-tools">
-          <FindNode nodes={nodes} wrong={wrong} cursor={cursor} move={move} />
-          {/* of a deployed cluster only its hosts can say this */}
-          {nodes.length > 0 && draft.purpose !== 'survey' && !stands && (
+          <FindNode nodes={nodes} wrong={errors} cursor={cursor} move={move} />
+          {/* for a deployed cluster, only the health check knows the quorum */}
+          {nodes.length > 0 && draft.purpose !== 'survey' && !isDeployed && (
             <span className={`chip ${quorum.warning ? 'warn' : 'ok'}`} role="status">
-              {words.quorum(quorum.masters, quorum.survives)}
-              {quorum.even && quorum.masters > 1 && words.quorumEven(quorum.masters)}
+              {messages.quorum(quorum.masters, quorum.survives)}
+              {quorum.even && quorum.masters > 1 && messages.quorumEven(quorum.masters)}
             </span>
           )}
-          <Checkbox size="xs" label={words.more} checked={isWide} onChange={(event) => setWide(event.currentTarget.checked)} />
+          <Checkbox size="xs" label={messages.more} checked={isWide} onChange={(event) => setWide(event.currentTarget.checked)} />
           <Button size="xs" variant="default" disabled={!undo} onClick={() => undo?.()}>
-            {words.undo}
+            {messages.undo}
           </Button>
           <Button size="xs" variant="default" disabled={!redo} onClick={() => redo?.()}>
-            {words.redo}
+            {messages.redo}
           </Button>
           <Button
             size="xs"
             variant="default"
             disabled={nodes.length === 0}
-            onClick={() => change((held) => fillDown(held, selected(cursor)))}
+            onClick={() => change((previous) => fillDown(previous, selected(cursor)))}
           >
-            {words.fill}
+            {messages.fill}
           </Button>
           <Button
             size="xs"
             variant="default"
             disabled={cursor.at.row >= nodes.length}
-            onClick={() => change((held) => withoutRows(held, selected(cursor)))}
+            onClick={() => change((previous) => withoutRows(previous, selected(cursor)))}
           >
-            {words.remove}
+            {messages.remove}
           </Button>
-          <ImportNodes taken={nodes} add={add} given={given} give={setGiven} />
+          <ImportNodes taken={nodes} add={add} given={importSource} give={setImportSource} />
         </div>
       }
     >
-      {strange.length > 0 && (
+      {invalidRoles.length > 0 && (
         <div className="banner warn" role="status">
-          {words.strangeRoles(strange.join(', '))}
-          <CloseButton size="sm" aria-label={common.close} onClick={() => setStrange([])} />
+          {messages.invalidRoles(invalidRoles.join(', '))}
+          <CloseButton size="sm" aria-label={common.close} onClick={() => setInvalidRoles([])} />
         </div>
       )}
       <NodeGrid
         edits={edits}
-        wrong={wrong}
+        wrong={errors}
         cursor={cursor}
         move={move}
         columns={isWide ? gridColumns.length : firstColumns}
-        takeTable={(text) => setGiven({ text })}
-        tellStrange={setStrange}
+        takeTable={(text) => setImportSource({ text })}
+        tellStrange={setInvalidRoles}
       />
     </Panel>
   );

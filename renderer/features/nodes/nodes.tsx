@@ -19,93 +19,95 @@ import { NodeTable } from './node-table.tsx';
 import { RecoverCluster } from './recover-cluster.tsx';
 import { useAim } from './use-aim.ts';
 import { useAutoSurvey } from './use-auto-survey.ts';
-import { useNeeded } from './use-needed.ts';
+import { useNeeded } from './secret-input.tsx';
 import { useNodeEdits } from './use-node-edits.ts';
 import { WizardActions } from '../../components/wizard-actions.tsx';
 import { consoleWords } from '../../locales/console.ts';
 
-const none: ReadonlySet<string> = new Set();
+const noSecrets: ReadonlySet<string> = new Set();
 
 /** The screen for nodes: the common login, the table, and the facts of each host as soon as it is connected. */
 export function Nodes() {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const { steps } = useWords(shell);
   const common = useWords(shared);
   const store = useClusterStore();
   const { settingsPages } = useWords(consoleWords);
-  const { dir, stands } = store.getState().summary;
+  const { dir, stands: isDeployed } = store.getState().summary;
   const edits = useNodeEdits();
-  const { wrong } = useDraftSpec();
+  const { wrong: errors } = useDraftSpec();
   const hosts = useCluster((state) => state.hosts);
   const surveying = useCluster((state) => state.surveying);
   const surveyProblems = useCluster((state) => state.surveyProblems);
   const [cursor, setCursor] = useState<Cursor>({ at: { row: 0, column: 0 }, anchor: { row: 0, column: 0 } });
-  const [names = none, again] = useKeptSecrets();
-  const kept: Kept = {
+  const [names = noSecrets, refetch] = useKeptSecrets();
+  const storedSecrets: Kept = {
     names,
     again: () => {
-      again();
-      // With a new secret they may be reachable; a survey in progress may have begun without it.
-      const { hosts: latest, surveying: goesOn, forgetHosts } = store.getState();
-      if (goesOn) survey(unknownOf(nodes, latest));
+      refetch();
+      // Failed hosts may be reachable with the new secret; a survey in progress may have started without it.
+      const { hosts: latest, surveying: isSurveying, forgetHosts } = store.getState();
+      if (isSurveying) survey(unprobedNodeNames(nodes, latest));
       else forgetHosts([...latest].flatMap(([name, { state }]) => (state === 'known' ? [] : [name])));
     },
   };
-  const needed = useNeeded();
+  const requiredSecrets = useNeeded();
   const { nodes } = edits;
   useAim(nodes, setCursor);
-  const missing = needed.filter(({ name }) => !kept.names.has(name)).length;
-  const known = nodes.filter(({ name }) => hosts.get(name)?.state === 'known').length;
-  const faults = [...wrong.keys()].filter((place) => place.includes('/')).length;
+  const missingSecrets = requiredSecrets.filter(({ name }) => !storedSecrets.names.has(name)).length;
+  const connectedCount = nodes.filter(({ name }) => hosts.get(name)?.state === 'known').length;
+  const errorCount = [...errors.keys()].filter((place) => place.includes('/')).length;
   const survey = (only?: readonly string[]) => {
-    const { flush, survey: look } = store.getState();
+    const { flush, survey: startSurvey } = store.getState();
     // An empty spec means the saved draft, whose other parts may still be missing.
-    void flush().then(() => look('', only));
+    void flush().then(() => startSurvey('', only));
   };
-  useAutoSurvey(wrong, needed, kept.names, survey);
+  useAutoSurvey(errors, requiredSecrets, storedSecrets.names, survey);
   const isSurvey = useDraft((draft) => draft.purpose === 'survey');
-  const next = () => goTo({ page: 'cluster', dir, step: isSurvey ? 'survey' : 'network' });
-  const all = nodes.length > 0 && known === nodes.length;
-  const why =
+  const handleNext = () => goTo({ page: 'cluster', dir, step: isSurvey ? 'survey' : 'network' });
+  const areAllConnected = nodes.length > 0 && connectedCount === nodes.length;
+  const actionHint =
     nodes.length === 0
-      ? words.emptyTitle
-      : faults > 0
-        ? words.wrong(faults)
-        : missing > 0
-          ? words.wanting(missing)
-          : words.connectedOf(known, nodes.length);
+      ? messages.emptyTitle
+      : errorCount > 0
+        ? messages.errorCount(errorCount)
+        : missingSecrets > 0
+          ? messages.missingSecrets(missingSecrets)
+          : messages.connectedOf(connectedCount, nodes.length);
   return (
     <Screen
       takes="width"
-      title={stands ? settingsPages.nodes : steps.nodes}
-      lead={words.lead}
-      why={why}
+      title={isDeployed ? settingsPages.nodes : steps.nodes}
+      lead={messages.lead}
+      why={actionHint}
       actions={
         <>
           <Button
-            variant={all || stands ? 'default' : 'filled'}
+            variant={areAllConnected || isDeployed ? 'default' : 'filled'}
             loading={surveying}
             disabled={nodes.length === 0}
-            onClick={() => survey(known > 0 && known < nodes.length ? unknownOf(nodes, hosts) : undefined)}
+            onClick={() =>
+              survey(connectedCount > 0 && connectedCount < nodes.length ? unprobedNodeNames(nodes, hosts) : undefined)
+            }
           >
-            {hosts.size > 0 ? words.connectAgain : words.connect}
+            {hosts.size > 0 ? messages.connectAgain : messages.connect}
           </Button>
           <WizardActions>
-            <Button variant={all ? 'filled' : 'default'} disabled={nodes.length === 0} onClick={next}>
+            <Button variant={areAllConnected ? 'filled' : 'default'} disabled={nodes.length === 0} onClick={handleNext}>
               {common.next}
             </Button>
           </WizardActions>
         </>
       }
     >
-      <CommonLogin kept={kept} wrong={wrong} />
+      <CommonLogin kept={storedSecrets} wrong={errors} />
       <ProblemList problems={surveyProblems} />
       <RecoverCluster />
-      <NodeTable edits={edits} wrong={wrong} cursor={cursor} move={setCursor} kept={kept} />
-      <ChosenNode node={nodes[cursor.at.row]} kept={kept} wrong={wrong} edits={edits} survey={survey} />
+      <NodeTable edits={edits} wrong={errors} cursor={cursor} move={setCursor} kept={storedSecrets} />
+      <ChosenNode node={nodes[cursor.at.row]} kept={storedSecrets} wrong={errors} edits={edits} survey={survey} />
     </Screen>
   );
 }
 
-const unknownOf = (nodes: readonly NodeDraft[], hosts: ReadonlyMap<string, { readonly state: string }>): string[] =>
+const unprobedNodeNames = (nodes: readonly NodeDraft[], hosts: ReadonlyMap<string, { readonly state: string }>): string[] =>
   nodes.map(({ name }) => name).filter((name) => hosts.get(name)?.state !== 'known');

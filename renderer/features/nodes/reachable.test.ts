@@ -12,22 +12,22 @@ const nodes = [
 ];
 const password = { name: 'ssh.password', use: 'password' as const, place: { field: 'access.auth' } };
 const missing = [problem('import.no-nodes', { rows: 0 })];
-const wrongAt = (...places: string[]): FieldProblems => new Map(places.map((place) => [place, missing]));
+const errorsAt = (...places: string[]): FieldProblems => new Map(places.map((place) => [place, missing]));
 
-test('nodes with a name, an address and their secrets in the vault', () => {
-  expect(reachable(nodes, new Map(), wrongAt(), [password], new Set())).toEqual([]);
-  expect(reachable(nodes, new Map(), wrongAt(), [password], new Set(['ssh.password']))).toEqual(['m1', 'm2']);
+test('a node is ready to connect once it has a name, an address and its secrets in the vault', () => {
+  expect(reachable(nodes, new Map(), errorsAt(), [password], new Set())).toEqual([]);
+  expect(reachable(nodes, new Map(), errorsAt(), [password], new Set(['ssh.password']))).toEqual(['m1', 'm2']);
 });
 
-test('without those that were tried, those with an invalid address, and all while the login is invalid', () => {
+test('skips nodes that were already tried or have an invalid address, and all nodes while the login is invalid', () => {
   const tried = new Map([['m1', { state: 'connecting' as const }]]);
-  expect(reachable(nodes, tried, wrongAt(), [], new Set())).toEqual(['m2']);
-  expect(reachable(nodes, new Map(), wrongAt('n2/address'), [], new Set())).toEqual(['m1']);
-  expect(reachable(nodes, new Map(), wrongAt('access.user'), [], new Set())).toEqual([]);
-  expect(reachable(nodes, new Map(), wrongAt('n2/labels'), [], new Set())).toEqual(['m1', 'm2']);
+  expect(reachable(nodes, tried, errorsAt(), [], new Set())).toEqual(['m2']);
+  expect(reachable(nodes, new Map(), errorsAt('n2/address'), [], new Set())).toEqual(['m1']);
+  expect(reachable(nodes, new Map(), errorsAt('access.user'), [], new Set())).toEqual([]);
+  expect(reachable(nodes, new Map(), errorsAt('n2/labels'), [], new Set())).toEqual(['m1', 'm2']);
 });
 
 test('a missing secret of one node affects only that node', () => {
-  const own = { ...password, name: 'node.n2.password', place: { field: 'access.auth', node: 'n2' } };
-  expect(reachable(nodes, new Map(), wrongAt(), [own], new Set())).toEqual(['m1']);
+  const nodePassword = { ...password, name: 'node.n2.password', place: { field: 'access.auth', node: 'n2' } };
+  expect(reachable(nodes, new Map(), errorsAt(), [nodePassword], new Set())).toEqual(['m1']);
 });

@@ -4,7 +4,7 @@ import type { Hosts } from '../../store/hosts.ts';
 import type { FieldProblems } from './field-problems.ts';
 
 /** The columns that are required for connecting. */
-const reaching = ['name', 'address', 'port', 'access'];
+const connectionColumns = ['name', 'address', 'port', 'access'];
 
 /**
  * The names of nodes that can be connected and were not tried since their last change: with a valid address, a name, and every
@@ -13,23 +13,23 @@ const reaching = ['name', 'address', 'port', 'access'];
 export function reachable(
   nodes: readonly NodeDraft[],
   hosts: Hosts,
-  wrong: FieldProblems,
-  needed: readonly NeededSecret[],
-  kept: ReadonlySet<string>,
+  errors: FieldProblems,
+  requiredSecrets: readonly NeededSecret[],
+  storedSecrets: ReadonlySet<string>,
 ): string[] {
-  const missing = needed.filter(({ name }) => !kept.has(name)).map(({ place }) => place);
-  const commonWrong = ['access', 'bastion'].some((part) =>
-    [...wrong.keys()].some((at) => at === part || at.startsWith(`${part}.`)),
+  const missing = requiredSecrets.filter(({ name }) => !storedSecrets.has(name)).map(({ place }) => place);
+  const isCommonLoginInvalid = ['access', 'bastion'].some((part) =>
+    [...errors.keys()].some((path) => path === part || path.startsWith(`${part}.`)),
   );
   const bastionMissing = missing.some(({ node, field }) => node === undefined && field.startsWith('bastion'));
   const commonMissing = missing.some(({ node, field }) => node === undefined && field.startsWith('access'));
   return nodes
     .filter(({ key, name, address, access }) => {
       if (name.trim() === '' || address.trim() === '' || hosts.has(name)) return false;
-      if (bastionMissing || commonWrong || (access === undefined && commonMissing)) return false;
+      if (bastionMissing || isCommonLoginInvalid || (access === undefined && commonMissing)) return false;
       if (missing.some(({ node }) => node === key)) return false;
-      return !reaching.some((column) =>
-        [...wrong.keys()].some((at) => at === `${key}/${column}` || at.startsWith(`${key}/${column}.`)),
+      return !connectionColumns.some((column) =>
+        [...errors.keys()].some((path) => path === `${key}/${column}` || path.startsWith(`${key}/${column}.`)),
       );
     })
     .map(({ name }) => name);

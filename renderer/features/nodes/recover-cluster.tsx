@@ -9,15 +9,15 @@ import { useWords } from '../../locales/language.tsx';
 import { recoveryWords } from '../../locales/recovery.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
-import { wasBegun } from '../../store/was-begun.ts';
+import { wasBegun } from '../../store/cluster.ts';
 
 type Recovered = Extract<Output<'recovery.start'>, { type: 'recovered' }>;
 
 /** Offers to recover the workspace of the cluster that the hosts belong to; nothing where they belong to none. */
 export function RecoverCluster() {
-  const words = useWords(recoveryWords);
-  const [opened, open] = useState(false);
-  // a host is only marked once a deployment has begun, so its cluster is another one, or was half recovered
+  const messages = useWords(recoveryWords);
+  const [opened, setOpened] = useState(false);
+  // this workspace has not deployed yet, so a host's marker is from another cluster or from a partial recovery
   const isOffered = useCluster(
     ({ summary, hosts }) =>
       !wasBegun(summary) && [...hosts.values()].some((host) => host.state === 'known' && host.facts.cluster !== undefined),
@@ -26,28 +26,28 @@ export function RecoverCluster() {
   return (
     <div className="banner" role="status">
       <div>
-        <strong>{words.found}</strong>
-        <p>{words.foundLead}</p>
+        <strong>{messages.found}</strong>
+        <p>{messages.foundLead}</p>
       </div>
-      <Button variant="default" onClick={() => open(true)}>
-        {words.open}
+      <Button variant="default" onClick={() => setOpened(true)}>
+        {messages.open}
       </Button>
-      {opened && <RecoverDialog close={() => open(false)} />}
+      {opened && <RecoverDialog close={() => setOpened(false)} />}
     </div>
   );
 }
 
 function RecoverDialog({ close }: { readonly close: () => void }) {
-  const words = useWords(recoveryWords);
+  const messages = useWords(recoveryWords);
   const store = useClusterStore();
   const { dir } = useCluster(({ summary }) => summary);
   const [path, setPath] = useState('');
   const [passphrase, setPassphrase] = useState('');
-  const [done, setDone] = useState<Recovered | undefined>(undefined);
-  const leave = () => goTo({ page: 'cluster', dir });
+  const [recovered, setRecovered] = useState<Recovered | undefined>(undefined);
+  const goToOverview = () => goTo({ page: 'cluster', dir });
   const recover = useAction(async (engine, signal) => {
-    if (done !== undefined) {
-      leave();
+    if (recovered !== undefined) {
+      goToOverview();
       return;
     }
     await store.getState().flush();
@@ -55,35 +55,35 @@ function RecoverDialog({ close }: { readonly close: () => void }) {
     try {
       for await (const item of engine['recovery.start']({ dir, ...copy }, signal))
         if (item.type === 'question') store.getState().ask(item.question);
-        else setDone(item);
+        else setRecovered(item);
     } finally {
-      // also if it was left: the engine may just have finished
+      // also after an abort: the engine may just have finished
       await store.getState().catchUp();
     }
   });
-  if (done !== undefined)
+  if (recovered !== undefined)
     return (
-      <FormDialog title={words.title} does={recover} word={words.toCluster} ready close={leave}>
-        <p role="status">{words.done(done.name, done.nodes)}</p>
-        {done.warnings.map((problem, index) => (
+      <FormDialog title={messages.title} does={recover} word={messages.toCluster} ready close={goToOverview}>
+        <p role="status">{messages.done(recovered.name, recovered.nodes)}</p>
+        {recovered.warnings.map((problem, index) => (
           <ProblemCard key={index} problem={problem} severity="warning" />
         ))}
       </FormDialog>
     );
   return (
-    <FormDialog title={words.title} lead={words.lead} does={recover} word={words.recover} ready close={close}>
+    <FormDialog title={messages.title} lead={messages.lead} does={recover} word={messages.recover} ready close={close}>
       <div className="path-field">
         <TextInput
-          label={words.copy}
-          description={words.copyHint}
+          label={messages.copy}
+          description={messages.copyHint}
           value={path}
           onChange={(event) => setPath(event.currentTarget.value)}
         />
-        <BrowseButton title={words.copy} wanted="file" choose={setPath} />
+        <BrowseButton title={messages.copy} wanted="file" choose={setPath} />
       </div>
       {path.trim() !== '' && (
         <PasswordInput
-          label={words.passphrase}
+          label={messages.passphrase}
           value={passphrase}
           onChange={(event) => setPassphrase(event.currentTarget.value)}
           autoComplete="off"

@@ -1,20 +1,20 @@
 import { Button, PasswordInput, Textarea } from '@mantine/core';
-import { useState } from 'react';
-import type { NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
+import { useState, useMemo } from 'react';
+import { secretNames, type NeededSecret } from '../../../shared/spec/draft/secret-names.ts';
 import { useAction } from '../../api/use-action.ts';
 import { ProblemList } from '../../components/problem-card.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { nodesWords } from '../../locales/nodes.ts';
-import { useClusterStore } from '../../store/use-cluster.tsx';
+import { useClusterStore, useDraft } from '../../store/use-cluster.tsx';
 
-const labelOf = { password: 'password', key: 'key', passphrase: 'passphrase', become: 'becomePassword' } as const;
+const labelKeys = { password: 'password', key: 'key', passphrase: 'passphrase', become: 'becomePassword' } as const;
 
 /** A field for a secret, which goes directly into the vault and is kept neither in the page nor in the draft. */
 export function SecretInput({
   secret,
-  kept,
-  at,
-  onKept,
+  kept: isStored,
+  at: fieldPath,
+  onKept: onSaved,
 }: {
   readonly secret: NeededSecret;
   readonly kept: boolean;
@@ -22,25 +22,25 @@ export function SecretInput({
   readonly at?: string;
   readonly onKept: () => void;
 }) {
-  const words = useWords(nodesWords);
+  const messages = useWords(nodesWords);
   const { dir } = useClusterStore().getState().summary;
-  const [typed, setTyped] = useState('');
-  const keep = useAction(async (engine, signal) => {
-    if (typed === '') return;
-    await engine['secrets.set']({ dir, name: secret.name, value: typed }, signal);
-    setTyped('');
-    onKept();
+  const [value, setValue] = useState('');
+  const save = useAction(async (engine, signal) => {
+    if (value === '') return;
+    await engine['secrets.set']({ dir, name: secret.name, value }, signal);
+    setValue('');
+    onSaved();
   });
   const field = {
-    label: words[labelOf[secret.use]],
-    value: typed,
-    placeholder: kept ? `•••••• ${words.kept}` : '',
+    label: messages[labelKeys[secret.use]],
+    value,
+    placeholder: isStored ? `•••••• ${messages.stored}` : '',
     autoComplete: 'off',
     spellCheck: false,
-    'data-field': at,
+    'data-field': fieldPath,
     onBlur: ({ currentTarget }: { readonly currentTarget: Element }) => {
-      // where only the window loses the focus, typing goes on
-      if (document.activeElement !== currentTarget) keep.run();
+      // do not save if only the window lost the focus
+      if (document.activeElement !== currentTarget) save.run();
     },
   };
   return (
@@ -48,20 +48,26 @@ export function SecretInput({
       className="secret"
       onSubmit={(event) => {
         event.preventDefault();
-        keep.run();
+        save.run();
       }}
     >
       {secret.use === 'key' ? (
-        <Textarea {...field} rows={typed === '' ? 1 : 4} onChange={(event) => setTyped(event.currentTarget.value)} />
+        <Textarea {...field} rows={value === '' ? 1 : 4} onChange={(event) => setValue(event.currentTarget.value)} />
       ) : (
-        <PasswordInput {...field} onChange={(event) => setTyped(event.currentTarget.value)} />
+        <PasswordInput {...field} onChange={(event) => setValue(event.currentTarget.value)} />
       )}
-      {typed !== '' && (
-        <Button type="submit" size="sm" variant="default" loading={keep.busy}>
-          {words.keep}
+      {value !== '' && (
+        <Button type="submit" size="sm" variant="default" loading={save.busy}>
+          {messages.save}
         </Button>
       )}
-      <ProblemList problems={keep.problems} />
+      <ProblemList problems={save.problems} />
     </form>
   );
+}
+
+/** The secrets that the draft needs; computed again only if a login changes, not with every cell. */
+export function useNeeded(): readonly NeededSecret[] {
+  const draft = useDraft((draft) => draft);
+  return useMemo(() => secretNames(draft), [draft]);
 }

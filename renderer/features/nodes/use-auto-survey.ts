@@ -5,16 +5,16 @@ import type { FieldProblems } from './field-problems.ts';
 import { reachable } from './reachable.ts';
 
 /** The pause after typing before hosts are connected. */
-const patienceMs = 1800;
+const debounceMs = 1800;
 
 /**
  * Connects to nodes as soon as they have everything that is needed, one survey after the other. A failed node is tried again on
  * request or after a change.
  */
 export function useAutoSurvey(
-  wrong: FieldProblems,
-  needed: readonly NeededSecret[],
-  kept: ReadonlySet<string>,
+  errors: FieldProblems,
+  requiredSecrets: readonly NeededSecret[],
+  storedSecrets: ReadonlySet<string>,
   survey: (only: readonly string[]) => void,
 ): void {
   const nodes = useCluster((state) => state.draft.nodes);
@@ -22,14 +22,14 @@ export function useAutoSurvey(
   const surveying = useCluster((state) => state.surveying);
   // The hosts of a deployed cluster are only contacted on request.
   const isNew = useCluster((state) => state.summary.run === undefined);
-  const ready = isNew && !surveying ? reachable(nodes, hosts, wrong, needed, kept).join('\n') : '';
-  const latest = useRef(survey);
+  const ready = isNew && !surveying ? reachable(nodes, hosts, errors, requiredSecrets, storedSecrets).join('\n') : '';
+  const surveyRef = useRef(survey);
   useEffect(() => {
-    latest.current = survey;
+    surveyRef.current = survey;
   });
   useEffect(() => {
     if (ready === '') return undefined;
-    const timer = setTimeout(() => latest.current(ready.split('\n')), patienceMs);
+    const timer = setTimeout(() => surveyRef.current(ready.split('\n')), debounceMs);
     return () => clearTimeout(timer);
   }, [ready, nodes]);
 }

@@ -16,14 +16,14 @@ import { errorsIn, HostFields } from './host-fields.tsx';
 
 const allRoles = ['worker', 'master', 'both'] as const;
 
-/** Asks for new hosts, adds them to the draft, and leads to the review. */
+/** Prompts for new hosts, adds them to the draft, and opens the review. */
 export function AddNodesDialog({ close }: { readonly close: () => void }) {
-  const { add: words } = useWords(consoleWords);
-  const named = useWords(nodesWords);
+  const { add: messages } = useWords(consoleWords);
+  const nodesLabels = useWords(nodesWords);
   const language = useLanguage();
   const store = useClusterStore();
   const { dir } = store.getState().summary;
-  const draft = useDraft((whole) => whole);
+  const draft = useDraft((draft) => draft);
   const [host, setHost] = useState<NewHost>({ address: '', port: '', nodeAddress: '' });
   const [name, setName] = useState('');
   const [roles, setRoles] = useState<NodeDraft['roles']>('worker');
@@ -48,39 +48,39 @@ export function AddNodesDialog({ close }: { readonly close: () => void }) {
   }, [draft, host, name, roles, language]);
   const review = useAction(async () => {
     close();
-    store.getState().edit((held) => ({ ...held, nodes }));
+    store.getState().edit((previous) => ({ ...previous, nodes }));
     await store.getState().askPending();
     goTo({ page: 'cluster', dir, step: 'confirm' });
   });
-  const isTyped = host.address.trim() !== '';
+  const hasAddress = host.address.trim() !== '';
   return (
     <FormDialog
-      title={words.title}
-      lead={words.lead}
+      title={messages.title}
+      lead={messages.lead}
       does={review}
-      word={words.review}
-      ready={isTyped && errors.size === 0}
+      word={messages.review}
+      ready={hasAddress && errors.size === 0}
       close={close}
     >
-      <HostFields host={host} change={setHost} errors={errors} hint={words.range} />
+      <HostFields host={host} change={setHost} errors={errors} hint={messages.range} />
       <div className="host-fields">
         <TextInput
-          label={named.columns.name}
+          label={nodesLabels.columns.name}
           placeholder={added[0]?.name}
           value={name}
-          error={isTyped ? errors.get('name') : undefined}
+          error={hasAddress ? errors.get('name') : undefined}
           onChange={({ currentTarget }) => setName(currentTarget.value)}
         />
         <Select
-          label={named.columns.roles}
+          label={nodesLabels.columns.roles}
           value={roles}
-          data={allRoles.map((value) => ({ value, label: named.roles[value] }))}
+          data={allRoles.map((value) => ({ value, label: nodesLabels.roles[value] }))}
           onChange={(value) => setRoles(value ?? 'worker')}
         />
       </div>
-      {added.length > 1 && <p role="status">{words.several(added.length)}</p>}
+      {added.length > 1 && <p role="status">{messages.several(added.length)}</p>}
       <a href={hashOf({ page: 'cluster', dir, step: 'nodes' })} onClick={close}>
-        {words.table}
+        {messages.table}
       </a>
     </FormDialog>
   );

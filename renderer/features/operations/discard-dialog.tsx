@@ -6,24 +6,24 @@ import { unapplied } from '../../store/pending.ts';
 import { useCluster, useClusterStore } from '../../store/use-cluster.tsx';
 import { RequestedChanges } from '../confirm/requested.tsx';
 
-/** Shows the pending changes, and sets the draft back. */
+/** Shows the pending changes, and reverts the draft. */
 export function DiscardDialog({ close }: { readonly close: () => void }) {
-  const words = useWords(consoleWords).pending;
+  const messages = useWords(consoleWords).pending;
   const store = useClusterStore();
   const changes = unapplied(useCluster((state) => state));
   const discard = useAction(async (engine, signal) => {
-    const { flush, catchUp, summary } = store.getState();
+    const { flush, catchUp: reload, summary } = store.getState();
     await flush();
     await engine['clusters.discard']({ dir: summary.dir }, signal);
-    await catchUp();
+    await reload();
     close();
   });
   return (
     <FormDialog
-      title={words.discardTitle}
-      lead={words.discardLead}
+      title={messages.discardTitle}
+      lead={messages.discardLead}
       does={discard}
-      word={words.doDiscard}
+      word={messages.doDiscard}
       dangerous
       ready
       close={close}

@@ -22,8 +22,8 @@ const isCustom = (flow: Flow): flow is Extract<Flow, { operation: CustomFlow }> 
 
 /** The dialog with which an operation begins. */
 export function FlowDialog({ flow }: { readonly flow: Flow }) {
-  const begin = useCluster((state) => state.begin);
-  const close = () => begin(undefined);
+  const openDialog = useCluster((state) => state.begin);
+  const close = () => openDialog(undefined);
   return isCustom(flow) ? <CustomDialog<CustomFlow> flow={flow} close={close} /> : <OperationDialog order={flow} close={close} />;
 }
 

@@ -12,13 +12,13 @@ import { nodesWords } from '../../locales/nodes.ts';
 import { useDraft } from '../../store/use-cluster.tsx';
 import { specFrom } from '../../store/use-spec.ts';
 
-/** What is wrong in some rows of a draft, by column. */
+/** The validation errors of some rows of a draft, by column. */
 export type RowErrors = ReadonlyMap<string, string>;
 
 export function errorsIn(draft: Draft, keys: readonly string[], language: Language): RowErrors {
-  const made = specFrom(draft);
+  const result = specFrom(draft);
   return new Map(
-    ('problems' in made ? made.problems : []).flatMap(({ problem, places }) => {
+    ('problems' in result ? result.problems : []).flatMap(({ problem, places }) => {
       const { what, expected } = explainInWindow(problem, language);
       const text = problem.code === 'spec.value' ? expected : what;
       return places.filter(({ node = '' }) => keys.includes(node)).map(({ field }) => [field, text] as const);
@@ -26,9 +26,9 @@ export function errorsIn(draft: Draft, keys: readonly string[], language: Langua
   );
 }
 
-const asTyped = ({ address, port, nodeAddress }: PracticeHost): NewHost => ({ address, port: String(port), nodeAddress });
+const toNewHost = ({ address, port, nodeAddress }: PracticeHost): NewHost => ({ address, port: String(port), nodeAddress });
 
-/** Where a new host is. In practice it is one of the spare hosts. */
+/** The address fields of a new host. In practice mode it is one of the spare hosts. */
 export function HostFields({
   host,
   change,
@@ -41,13 +41,13 @@ export function HostFields({
   /** Below the address. */
   readonly hint: string;
 }) {
-  const words = useWords(consoleWords).newHost;
+  const messages = useWords(consoleWords).newHost;
   const { columns } = useWords(nodesWords);
   const rows = useDraft(({ nodes }) => nodes);
   const hosts = usePracticeHosts();
   const spares = hosts.filter(({ isSpare, nodeAddress }) => isSpare && !rows.some((row) => row.nodeAddress === nodeAddress));
   const [first] = spares;
-  useEffect(() => first && change(asTyped(first)), [first?.name]);
+  useEffect(() => first && change(toNewHost(first)), [first?.name]);
   const field = (key: keyof NewHost) => ({
     value: host[key],
     error: host.address === '' ? undefined : errors.get(key),
@@ -59,15 +59,15 @@ export function HostFields({
     <div className="host-fields">
       {first && (
         <Select
-          label={words.spare}
+          label={messages.spare}
           data={spares.map(({ name }) => name)}
           value={spares.find(({ nodeAddress }) => nodeAddress === host.nodeAddress)?.name ?? null}
-          onChange={(chosen) => change(asTyped(spares.find(({ name }) => name === chosen) ?? first))}
+          onChange={(chosen) => change(toNewHost(spares.find(({ name }) => name === chosen) ?? first))}
         />
       )}
-      <TextInput label={words.address} description={first ? undefined : hint} data-autofocus {...field('address')} />
-      <TextInput label={words.port} placeholder="22" {...field('port')} />
-      <TextInput label={columns.nodeAddress} placeholder={words.sameAddress} {...field('nodeAddress')} />
+      <TextInput label={messages.address} description={first ? undefined : hint} data-autofocus {...field('address')} />
+      <TextInput label={messages.port} placeholder="22" {...field('port')} />
+      <TextInput label={columns.nodeAddress} placeholder={messages.sameAddress} {...field('nodeAddress')} />
     </div>
   );
 }

@@ -26,31 +26,31 @@ interface Props {
   /** Fields above the plan, and whether they prevent the start. */
   readonly children?: ReactNode;
   readonly isIncomplete?: boolean;
-  /** Starts it in another way. */
+  /** Overrides the call that starts the operation. */
   readonly start?: (engine: Engine, input: Input<'operations.begin'>, signal: AbortSignal) => Promise<unknown>;
 }
 
 /** Shows what an operation would do to an existing cluster, and starts it. Then it is a run like any other. */
-export function OperationDialog({ order: asked, close, children, isIncomplete = false, start }: Props) {
-  const words = useWords(operationWords);
+export function OperationDialog({ order: initialRequest, close, children, isIncomplete = false, start }: Props) {
+  const messages = useWords(operationWords);
   const common = useWords(shared);
   const store = useClusterStore();
   const { dir, name, practice } = useCluster(({ summary }) => summary);
-  const [request, setRequest] = useState(asked);
-  const [round, setRound] = useState(0);
-  const [doing, setDoing] = useState<keyof typeof words.doing>('reach');
+  const [request, setRequest] = useState(initialRequest);
+  const [attempt, setAttempt] = useState(0);
+  const [activity, setActivity] = useState<keyof typeof messages.doing>('reach');
   const [plan, setPlan] = useState<Plan | undefined>(undefined);
-  const [typed, setTyped] = useState('');
+  const [confirmation, setConfirmation] = useState('');
   const preview = useStream(
-    `${round} ${JSON.stringify(request)}`,
+    `${attempt} ${JSON.stringify(request)}`,
     (engine, signal) => engine['operations.preview']({ dir, order: request }, signal),
     (item) => {
-      if (item.type === 'doing') setDoing(item.what);
+      if (item.type === 'doing') setActivity(item.what);
       else if (item.type === 'question') store.getState().ask(item.question);
       else setPlan(item);
     },
   );
-  const begin = useAction(async (engine, signal) => {
+  const startOperation = useAction(async (engine, signal) => {
     const input = { dir, order: request };
     await store.getState().flush();
     await (start?.(engine, input, signal) ?? engine['operations.begin'](input, signal));
@@ -59,21 +59,21 @@ export function OperationDialog({ order: asked, close, children, isIncomplete = 
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   const language = useLanguage();
-  const { title, lead, confirm } = dialogOf(request, language);
-  const open = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
+  const { title, lead, confirm: confirmLabel } = dialogOf(request, language);
+  const pendingSteps = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
   const { fields = [], isIrreversible, erasedNodes, offersChangeRequest } = clusterOperationOf(request).dialog;
   const values: Readonly<Record<string, unknown>> = request;
   const refusals = preview.state === 'failed' ? preview.problems.map(({ code }) => code) : [];
-  const forever = isIrreversible ?? open.some(({ risk }) => risk === 'irreversible');
-  // what is typed names what is lost
-  const [only, ...more] = erasedNodes?.(request) ?? [];
-  const node = more.length === 0 ? only : undefined;
+  const needsConfirmation = isIrreversible ?? pendingSteps.some(({ risk }) => risk === 'irreversible');
+  // the user confirms by typing the name of what will be erased
+  const [only, ...otherNodes] = erasedNodes?.(request) ?? [];
+  const node = otherNodes.length === 0 ? only : undefined;
   return (
     <Modal opened onClose={close} title={title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
         <p>{lead}</p>
         {children}
-        {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setRound(round + 1)} />}
+        {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setAttempt(attempt + 1)} />}
         {fields.map(({ name: field, label, overrides }) =>
           overrides === undefined ? (
             <Checkbox
@@ -95,10 +95,10 @@ export function OperationDialog({ order: asked, close, children, isIncomplete = 
         )}
         {refusals.includes('backup.required') && (
           <Button variant="default" onClick={() => setRequest(withoutBackup(request))}>
-            {words.skipBackup}
+            {messages.skipBackup}
           </Button>
         )}
-        {plan === undefined && preview.state !== 'failed' && <Loading what={`${words.doing[doing]}…`} />}
+        {plan === undefined && preview.state !== 'failed' && <Loading what={`${messages.doing[activity]}…`} />}
         {plan !== undefined && plan.notes.length > 0 && (
           <ul>
             {plan.notes.map((note) => (
@@ -109,17 +109,17 @@ export function OperationDialog({ order: asked, close, children, isIncomplete = 
         {plan?.warnings.map(({ problem }, index) => (
           <ProblemCard key={index} problem={problem} severity="warning" />
         ))}
-        {plan !== undefined && <Steps steps={open} />}
-        <ProblemList problems={begin.problems} />
+        {plan !== undefined && <Steps steps={pendingSteps} />}
+        <ProblemList problems={startOperation.problems} />
         <div className="dialog-actions">
-          {forever && (
+          {needsConfirmation && (
             <TextInput
               className="whole-line"
-              label={node === undefined ? words.sure(name) : words.sureOfNode(node)}
-              placeholder={node === undefined ? words.typeName : words.typeNode}
+              label={node === undefined ? messages.confirmByClusterName(name) : messages.confirmByNodeName(node)}
+              placeholder={node === undefined ? messages.typeName : messages.typeNode}
               {...(children === undefined && { autoFocus: true, 'data-autofocus': true })}
-              value={typed}
-              onChange={(event) => setTyped(event.currentTarget.value)}
+              value={confirmation}
+              onChange={(event) => setConfirmation(event.currentTarget.value)}
             />
           )}
           {plan !== undefined && offersChangeRequest && (
@@ -133,19 +133,19 @@ export function OperationDialog({ order: asked, close, children, isIncomplete = 
                 )
               }
             >
-              {words.saveChangeRequest}
+              {messages.saveChangeRequest}
             </Button>
           )}
           <Button variant="default" onClick={close}>
             {common.cancel}
           </Button>
           <Button
-            {...(forever && { color: 'red' })}
-            disabled={open.length === 0 || isIncomplete || (forever && typed.trim() !== (node ?? name))}
-            loading={begin.busy}
-            onClick={() => begin.run()}
+            {...(needsConfirmation && { color: 'red' })}
+            disabled={pendingSteps.length === 0 || isIncomplete || (needsConfirmation && confirmation.trim() !== (node ?? name))}
+            loading={startOperation.busy}
+            onClick={() => startOperation.run()}
           >
-            {confirm}
+            {confirmLabel}
           </Button>
         </div>
       </div>
@@ -155,25 +155,29 @@ export function OperationDialog({ order: asked, close, children, isIncomplete = 
 
 /** The steps that would change something, each with its node. */
 export function Steps({ steps }: { readonly steps: Plan['steps'] }) {
-  const words = useWords(operationWords);
+  const messages = useWords(operationWords);
   const language = useLanguage();
-  const { shown, filter, more } = useLongList(steps, {
+  const {
+    shown: visibleRows,
+    filter,
+    more: otherNodes,
+  } = useLongList(steps, {
     textOf: ({ id, title }) => `${id} ${wordsOf(title, language)}`,
   });
-  if (steps.length === 0) return <p role="status">{words.nothing}</p>;
+  if (steps.length === 0) return <p role="status">{messages.nothing}</p>;
   return (
     <>
-      <h3>{words.steps}</h3>
+      <h3>{messages.steps}</h3>
       {filter}
-      <ol aria-label={words.steps}>
-        {shown.map(({ id, title, risk }) => (
+      <ol aria-label={messages.steps}>
+        {visibleRows.map(({ id, title, risk }) => (
           <li key={id}>
             <span className="mono">{id.slice(title.length + 1)}</span> {wordsOf(title, language)}{' '}
-            {risk === 'irreversible' && <span className="chip warn">{words.forever}</span>}
+            {risk === 'irreversible' && <span className="chip warn">{messages.irreversible}</span>}
           </li>
         ))}
       </ol>
-      {more}
+      {otherNodes}
     </>
   );
 }

@@ -8,7 +8,7 @@ import { repairRun } from '../repair/run.tsx';
 import { verifyRun, VerifyPanel } from '../verify/verify-panel.tsx';
 import type { Dialogs, RunExtension } from './extensions.ts';
 
-/** By their names in router/console-pages.ts. */
+/** Keyed by the page names in router/console-pages.ts. */
 export const operationPages = {
   drill: later(async () => (await import('../drill/drill.tsx')).Drill),
   upgrade: later(async () => (await import('../upgrade/upgrade.tsx')).Upgrade),

@@ -7,25 +7,28 @@ import type { DialogProps } from './extensions.ts';
 import { errorsIn, HostFields } from './host-fields.tsx';
 import { OperationDialog } from './operation-dialog.tsx';
 
-/** Asks for the new host of a lost node. The engine then removes the node and joins that host. */
+/** Prompts for the host that replaces a lost node. The engine then removes the node and joins that host. */
 export function ReplaceDialog({ flow: { node }, close }: DialogProps<'replace'>) {
-  const words = useWords(consoleWords).newHost;
+  const messages = useWords(consoleWords).newHost;
   const language = useLanguage();
-  const draft = useDraft((whole) => whole);
+  const draft = useDraft((draft) => draft);
   const { key = '', address = '', port = '', nodeAddress = '' } = draft.nodes.find(({ name }) => name === node) ?? {};
-  const [by, setHost] = useState<NewHost>({ address, port, nodeAddress });
-  const nodes = draft.nodes.map((row) => (row.key === key ? { ...row, ...by } : row));
+  const [newHost, setHost] = useState<NewHost>({ address, port, nodeAddress });
+  const nodes = draft.nodes.map((row) => (row.key === key ? { ...row, ...newHost } : row));
   const errors = errorsIn({ ...draft, nodes }, [key], language);
   return (
     <OperationDialog
       order={{ operation: 'leave', nodes: [node], gone: 'replaced' }}
       close={close}
       isIncomplete={errors.size > 0}
-      start={(engine, { dir, order }, signal) =>
-        engine['operations.replace']({ dir, node, by, skipBackup: 'skipBackup' in order && order.skipBackup === true }, signal)
+      start={(engine, { dir, order: request }, signal) =>
+        engine['operations.replace'](
+          { dir, node, by: newHost, skipBackup: 'skipBackup' in request && request.skipBackup === true },
+          signal,
+        )
       }
     >
-      <HostFields host={by} change={setHost} errors={errors} hint={words.mayBeSame} />
+      <HostFields host={newHost} change={setHost} errors={errors} hint={messages.mayBeSame} />
     </OperationDialog>
   );
 }

@@ -12,43 +12,43 @@ import type { DialogProps } from './extensions.ts';
 
 /** Goes back to a backup from before an upgrade. The engine checks hosts, bundle and backup before it resets anything. */
 export function RollBackDialog({ flow: { backup, version }, close }: DialogProps<'roll-back'>) {
-  const words = useWords(consoleWords).backups.rollBack;
-  const { sure, typeName } = useWords(operationWords);
+  const messages = useWords(consoleWords).backups.rollBack;
+  const { confirmByClusterName, typeName } = useWords(operationWords);
   const store = useClusterStore();
   const { dir, name } = useCluster(({ summary }) => summary);
   const [bundle, setBundle] = useState('');
-  const [typed, setTyped] = useState('');
+  const [confirmation, setConfirmation] = useState('');
   const rollBack = useAction(async (engine, signal) => {
-    const { flush, ask, catchUp } = store.getState();
+    const { flush, ask: showQuestion, catchUp: reload } = store.getState();
     await flush();
     for await (const item of engine['operations.rollBack']({ dir, backup, bundle: bundle.trim(), cluster: name }, signal))
-      if (item.type === 'question') ask(item.question);
-    await catchUp();
+      if (item.type === 'question') showQuestion(item.question);
+    await reload();
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const ready = bundle.trim() !== '' && typed.trim() === name;
+  const ready = bundle.trim() !== '' && confirmation.trim() === name;
   return (
-    <FormDialog title={words.title(version)} word={words.confirm} does={rollBack} dangerous ready={ready} close={close}>
+    <FormDialog title={messages.title(version)} word={messages.confirm} does={rollBack} dangerous ready={ready} close={close}>
       <ul>
-        <li>{words.lost}</li>
-        <li>{words.kept}</li>
-        <li>{words.downtime}</li>
+        <li>{messages.lost}</li>
+        <li>{messages.kept}</li>
+        <li>{messages.downtime}</li>
       </ul>
       <TextInput
-        label={words.bundle(version)}
+        label={messages.bundle(version)}
         value={bundle}
         onChange={(event) => setBundle(event.currentTarget.value)}
         data-autofocus
       />
       <div className="buttons">
-        <BrowseButton size="xs" title={words.bundle(version)} wanted="bundle" choose={setBundle} />
+        <BrowseButton size="xs" title={messages.bundle(version)} wanted="bundle" choose={setBundle} />
       </div>
       <TextInput
-        label={sure(name)}
+        label={confirmByClusterName(name)}
         placeholder={typeName}
-        value={typed}
-        onChange={(event) => setTyped(event.currentTarget.value)}
+        value={confirmation}
+        onChange={(event) => setConfirmation(event.currentTarget.value)}
       />
     </FormDialog>
   );

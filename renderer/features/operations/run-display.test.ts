@@ -24,6 +24,6 @@ test("a variant's note is not shown for other variants", () => {
   expect(resultOf({ operation: 'node-maintenance', variant: 'uncordon' }).note).toBeUndefined();
 });
 
-test('a run without an operation is a renewal if it begins like one, or else a deployment', () => {
+test('a run stored without an operation is inferred from its first step, and defaults to a deployment', () => {
   expect(['renew', 'renew-kubelet', 'prepare', undefined].map(inferOperation)).toEqual(['renew', 'renew', 'deploy', 'deploy']);
 });

@@ -25,27 +25,27 @@ import { WizardActions } from '../../components/wizard-actions.tsx';
 
 /** The bundle for the cluster, its content, and the result of verifying it. The operator can continue while that runs. */
 export function BundleScreen() {
-  const words = useWords(steps);
+  const messages = useWords(steps);
   const common = useWords(shared);
   const titles = useWords(shell).steps;
   const { dir } = useCluster((state) => state.summary);
   const bundle = useCluster((state) => state.bundle);
-  const chosen = useCluster((state) => state.draft.bundle);
-  const choose = useCluster((state) => state.choosePackage);
-  const [typed, setTyped] = useState<string | undefined>(undefined);
-  const take = (path: string) => {
-    setTyped(undefined);
-    choose(path);
+  const bundlePath = useCluster((state) => state.draft.bundle);
+  const selectBundle = useCluster((state) => state.choosePackage);
+  const [pathInput, setPathInput] = useState<string | undefined>(undefined);
+  const handleSelect = (path: string) => {
+    setPathInput(undefined);
+    selectBundle(path);
   };
-  const submit = (event: SubmitEvent) => {
+  const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
-    take((typed ?? chosen).trim());
+    handleSelect((pathInput ?? bundlePath).trim());
   };
   return (
     <Screen
       title={titles.package}
-      lead={words.packageLead}
-      why={bundle.state === 'none' ? words.packageNone : undefined}
+      lead={messages.bundleLead}
+      why={bundle.state === 'none' ? messages.bundleNone : undefined}
       actions={
         <WizardActions>
           {' '}
@@ -56,30 +56,30 @@ export function BundleScreen() {
       }
     >
       <Panel>
-        <form className="path-field" onSubmit={submit}>
+        <form className="path-field" onSubmit={handleSubmit}>
           <TextInput
-            label={words.packageField}
-            value={typed ?? chosen}
-            onChange={(event) => setTyped(event.currentTarget.value)}
+            label={messages.bundleField}
+            value={pathInput ?? bundlePath}
+            onChange={(event) => setPathInput(event.currentTarget.value)}
           />
-          <Button type="submit" variant="default" disabled={typed === undefined || typed.trim() === chosen}>
-            {words.packageUse}
+          <Button type="submit" variant="default" disabled={pathInput === undefined || pathInput.trim() === bundlePath}>
+            {messages.bundleUse}
           </Button>
           <BrowseButton
-            title={words.packageBrowse}
+            title={messages.bundleBrowse}
             wanted="bundle"
-            choose={take}
-            variant={chosen === '' ? 'filled' : 'default'}
+            choose={handleSelect}
+            variant={bundlePath === '' ? 'filled' : 'default'}
           />
         </form>
       </Panel>
-      {bundle.state === 'none' && <Blank title={words.packageNone} lead={words.packageNoneLead} />}
-      {bundle.state === 'opening' && <Loading what={words.packageOpening} />}
-      {bundle.state === 'failed' && <ProblemList problems={bundle.problems} retry={() => choose(chosen)} />}
+      {bundle.state === 'none' && <Blank title={messages.bundleNone} lead={messages.bundleNoneLead} />}
+      {bundle.state === 'opening' && <Loading what={messages.bundleOpening} />}
+      {bundle.state === 'failed' && <ProblemList problems={bundle.problems} retry={() => selectBundle(bundlePath)} />}
       {bundle.state === 'open' && (
         <>
-          <Verification verified={bundle.verified} again={() => choose(chosen)} />
-          <Signature path={chosen} manifest={bundle.manifest} />
+          <Verification verified={bundle.verified} again={() => selectBundle(bundlePath)} />
+          <Signature path={bundlePath} manifest={bundle.manifest} />
           <Contents manifest={bundle.manifest} />
         </>
       )}
@@ -87,20 +87,20 @@ export function BundleScreen() {
   );
 }
 
-function Verification({ verified, again }: { readonly verified: Verified; readonly again: () => void }) {
-  const words = useWords(steps);
+function Verification({ verified, again: onRetry }: { readonly verified: Verified; readonly again: () => void }) {
+  const messages = useWords(steps);
   const language = useLanguage();
   switch (verified.state) {
     case 'sound':
       return (
         <div className="banner ok" role="status">
-          <strong>{words.verified}</strong>
+          <strong>{messages.verified}</strong>
         </div>
       );
     case 'failed':
-      return <ProblemList problems={verified.problems} retry={again} />;
+      return <ProblemList problems={verified.problems} retry={onRetry} />;
     case 'going-on': {
-      const text = words.verifying(bytes(verified.done, language), bytes(verified.total, language));
+      const text = messages.verifying(bytes(verified.done, language), bytes(verified.total, language));
       return (
         <div className="banner run verification">
           <span className="number">{text}</span>
@@ -116,13 +116,15 @@ function Verification({ verified, again }: { readonly verified: Verified; readon
 }
 
 function Contents({ manifest }: { readonly manifest: BundleManifest }) {
-  const words = useWords(steps);
+  const messages = useWords(steps);
   const language = useLanguage();
   const { parts } = manifest;
-  const programs = parts.filter((part) => part.kind === 'binary');
+  const binaries = parts.filter((part) => part.kind === 'binary');
   const images = parts.filter((part) => part.kind === 'image');
   const networks = networkChoices.flatMap(({ name, images: [first], published }) => [
-    ...images.filter((one) => repositoryOf(one.name) === first?.repository).map((one) => `${name[language]} ${tagOf(one.name)}`),
+    ...images
+      .filter((image) => repositoryOf(image.name) === first?.repository)
+      .map((image) => `${name[language]} ${tagOf(image.name)}`),
     ...parts.flatMap((part) => (part.kind === 'file' && published?.url.endsWith(`/${part.name}`) ? [name[language]] : [])),
   ]);
   const size = parts.reduce(
@@ -130,15 +132,15 @@ function Contents({ manifest }: { readonly manifest: BundleManifest }) {
     0,
   );
   const facts: readonly (readonly [string, string])[] = [
-    [words.kubernetes, manifest.kubernetes],
-    [words.podNetwork, networks.join(', ')],
-    [words.architectures, [...new Set(parts.flatMap(({ arch }) => (arch === 'any' ? [] : arch)))].join(', ')],
-    [words.size, bytes(size, language)],
+    [messages.kubernetes, manifest.kubernetes],
+    [messages.podNetwork, networks.join(', ')],
+    [messages.architectures, [...new Set(parts.flatMap(({ arch }) => (arch === 'any' ? [] : arch)))].join(', ')],
+    [messages.size, bytes(size, language)],
   ];
   return (
     <>
       {!isPracticeBundle(manifest) && <EndOfLife version={manifest.kubernetes} />}
-      <Panel title={words.packageBrings}>
+      <Panel title={messages.bundleContents}>
         <dl className="facts">
           {facts.map(([name, value]) => (
             <div key={name}>
@@ -149,9 +151,12 @@ function Contents({ manifest }: { readonly manifest: BundleManifest }) {
         </dl>
       </Panel>
       <div className="halves">
-        <Parts title={words.programs} rows={programs.map(({ name, version, arch, size: of }) => [name, version, arch, of])} />
         <Parts
-          title={words.images}
+          title={messages.programs}
+          rows={binaries.map(({ name, version, arch, size: partSize }) => [name, version, arch, partSize])}
+        />
+        <Parts
+          title={messages.images}
           rows={images.map(({ name, arch, blobs }) => [
             name.slice(0, name.lastIndexOf(':')),
             tagOf(name),
@@ -173,10 +178,10 @@ function Parts({
   readonly title: string;
   readonly rows: readonly (readonly [string, string, string, number])[];
 }) {
-  const words = useWords(steps);
+  const messages = useWords(steps);
   const language = useLanguage();
   return (
-    <TablePanel title={title} heads={[words.part, words.version, { right: words.size }]} rows={rows}>
+    <TablePanel title={title} heads={[messages.part, messages.version, { right: messages.size }]} rows={rows}>
       {([name, version, arch, size]) => (
         <tr key={`${name} ${version} ${arch}`}>
           <td className="mono long">{name}</td>

@@ -19,55 +19,55 @@ import { useCluster } from '../../store/use-cluster.tsx';
  */
 export function Signature({ path, manifest }: { readonly path: string; readonly manifest: BundleManifest }) {
   const practice = useCluster(({ summary }) => summary.practice);
-  const words = useWords(trust);
+  const messages = useWords(trust);
   const common = useWords(shared);
-  const [signers, again] = useCall(`signers ${path}`, (engine, signal) => engine['bundles.signers']({ path }, signal));
-  const askSignature = useCluster((state) => state.askSignature);
-  const changed = useAction(() => {
-    again();
-    return askSignature();
+  const [signers, refetch] = useCall(`signers ${path}`, (engine, signal) => engine['bundles.signers']({ path }, signal));
+  const recheckSignature = useCluster((state) => state.askSignature);
+  const onChanged = useAction(() => {
+    refetch();
+    return recheckSignature();
   });
   const [managing, setManaging] = useState(false);
   const isPractice = practice && isPracticeBundle(manifest);
   return (
     <Panel
-      title={words.signature}
+      title={messages.signature}
       aside={
         isPractice ? undefined : (
           <Button variant="default" size="compact-sm" onClick={() => setManaging(true)}>
-            {words.manage}
+            {messages.manage}
           </Button>
         )
       }
     >
       {isPractice ? (
-        <p className="quiet">{words.practice}</p>
+        <p className="quiet">{messages.practice}</p>
       ) : (
-        <Answer of={signers} again={again}>
-          {(known) =>
-            known.length === 0 ? (
+        <Answer of={signers} again={refetch}>
+          {(keys) =>
+            keys.length === 0 ? (
               <div className="stack">
-                <strong>{words.unsigned}</strong>
-                <p className="banner warn">{words.unsignedLead}</p>
+                <strong>{messages.unsigned}</strong>
+                <p className="banner warn">{messages.unsignedLead}</p>
               </div>
             ) : (
               <div className="stack">
-                {known.map(({ key, trusted }) => (
-                  <Signer key={key} signer={key} trusted={trusted} changed={() => changed.run()} />
+                {keys.map(({ key, trusted }) => (
+                  <Signer key={key} signer={key} trusted={trusted} changed={() => onChanged.run()} />
                 ))}
-                {known.some(({ trusted }) => trusted) ? (
-                  <p className="quiet">{words.trustedLead}</p>
+                {keys.some(({ trusted }) => trusted) ? (
+                  <p className="quiet">{messages.trustedLead}</p>
                 ) : (
-                  <p className="banner warn">{words.untrustedLead}</p>
+                  <p className="banner warn">{messages.untrustedLead}</p>
                 )}
               </div>
             )
           }
         </Answer>
       )}
-      <ProblemList problems={changed.problems} />
-      <Modal opened={managing} onClose={() => setManaging(false)} size="lg" withCloseButton={false} title={words.keys}>
-        <TrustedKeys changed={() => changed.run()} />
+      <ProblemList problems={onChanged.problems} />
+      <Modal opened={managing} onClose={() => setManaging(false)} size="lg" withCloseButton={false} title={messages.keys}>
+        <TrustedKeys changed={() => onChanged.run()} />
         <div className="dialog-actions">
           <Button variant="default" data-autofocus onClick={() => setManaging(false)}>
             {common.close}
@@ -78,25 +78,25 @@ export function Signature({ path, manifest }: { readonly path: string; readonly 
   );
 }
 
-interface Signed {
+interface SignerProps {
   readonly signer: string;
   readonly trusted: boolean;
   readonly changed: () => void;
 }
 
-function Signer({ signer, trusted, changed }: Signed) {
-  const words = useWords(trust);
-  const [asking, setAsking] = useState(false);
+function Signer({ signer, trusted, changed: onChanged }: SignerProps) {
+  const messages = useWords(trust);
+  const [isConfirming, setConfirming] = useState(false);
   return (
     <div className="signer">
       <span className="mono long">{signer}</span>
-      <span className={trusted ? 'chip ok' : 'chip warn'}>{trusted ? words.trusted : words.untrusted}</span>
+      <span className={trusted ? 'chip ok' : 'chip warn'}>{trusted ? messages.trusted : messages.untrusted}</span>
       {!trusted && (
-        <Button variant="default" size="compact-sm" onClick={() => setAsking(true)}>
-          {words.trust}
+        <Button variant="default" size="compact-sm" onClick={() => setConfirming(true)}>
+          {messages.trust}
         </Button>
       )}
-      {asking && <TrustKey signer={signer} close={() => setAsking(false)} trusted={changed} />}
+      {isConfirming && <TrustKey signer={signer} close={() => setConfirming(false)} trusted={onChanged} />}
     </div>
   );
 }
@@ -106,29 +106,33 @@ function TrustKey({
   signer,
   close,
   trusted,
-}: Pick<Signed, 'signer'> & { readonly close: () => void; readonly trusted: () => void }) {
-  const words = useWords(trust);
+}: Pick<SignerProps, 'signer'> & { readonly close: () => void; readonly trusted: () => void }) {
+  const messages = useWords(trust);
   const common = useWords(shared);
   const [compared, setCompared] = useState(false);
-  const take = useAction(async (engine, signal) => {
+  const trustKey = useAction(async (engine, signal) => {
     await engine['keys.trustKey']({ key: signer }, signal);
     close();
     trusted();
   });
   return (
-    <Modal opened onClose={close} withCloseButton={false} size="lg" title={words.trustTitle}>
+    <Modal opened onClose={close} withCloseButton={false} size="lg" title={messages.trustTitle}>
       <div className="stack">
-        <p>{words.trustTitleLead}</p>
+        <p>{messages.trustTitleLead}</p>
         <p className="mono long compared">{signer}</p>
-        <Checkbox label={words.compared} checked={compared} onChange={({ currentTarget: { checked } }) => setCompared(checked)} />
-        <ProblemList problems={take.problems} />
+        <Checkbox
+          label={messages.compared}
+          checked={compared}
+          onChange={({ currentTarget: { checked } }) => setCompared(checked)}
+        />
+        <ProblemList problems={trustKey.problems} />
       </div>
       <div className="dialog-actions">
         <Button variant="default" data-autofocus onClick={close}>
           {common.cancel}
         </Button>
-        <Button disabled={!compared} loading={take.busy} onClick={() => take.run()}>
-          {words.trustNow}
+        <Button disabled={!compared} loading={trustKey.busy} onClick={() => trustKey.run()}>
+          {messages.trustNow}
         </Button>
       </div>
     </Modal>

@@ -17,69 +17,69 @@ import type { DialogProps } from '../operations/extensions.ts';
 import { renewWords } from './words.ts';
 
 /** Explains a renewal and lets the operator choose certificates. It is shown as a run like any other. */
-export function RenewDialog({ flow: { goesOn }, close }: DialogProps<'renew'>) {
-  const words = useWords(renewWords);
+export function RenewDialog({ flow: { goesOn: isResume }, close }: DialogProps<'renew'>) {
+  const messages = useWords(renewWords);
   const common = useWords(shared);
-  const { goOnRenewing } = useWords(clusterWords);
+  const { resumeRenewal } = useWords(clusterWords);
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
-  const [chosen, setChosen] = useState<readonly LeafGroup[]>(leafGroups);
-  const [on, setOn] = useState<string | null>(null);
-  const drafted = useSpec();
-  const spec = 'spec' in drafted ? drafted.spec : undefined;
+  const [selectedGroups, setSelectedGroups] = useState<readonly LeafGroup[]>(leafGroups);
+  const [node, setNode] = useState<string | null>(null);
+  const draftSpec = useSpec();
+  const spec = 'spec' in draftSpec ? draftSpec.spec : undefined;
   const offered = leafGroups.filter((group) => group !== 'registry' || registryOf(spec?.registry).serves !== undefined);
-  const turns = spec && touched(spec, chosen, on);
+  const steps = spec && outlineRenewal(spec, selectedGroups, node);
   const renew = useAction(async (engine, signal) => {
-    const groups = chosen.length < leafGroups.length ? { groups: [...chosen] } : {};
-    const nodes = on === null ? {} : { nodes: [on] };
-    await engine['certificates.renew']({ dir, ...(goesOn ? {} : { ...groups, ...nodes }) }, signal);
+    const groups = selectedGroups.length < leafGroups.length ? { groups: [...selectedGroups] } : {};
+    const nodes = node === null ? {} : { nodes: [node] };
+    await engine['certificates.renew']({ dir, ...(isResume ? {} : { ...groups, ...nodes }) }, signal);
     await store.getState().refresh();
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
   return (
-    <Modal opened onClose={close} title={words.title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={messages.title} size="lg" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
-        <p>{words.lead}</p>
-        {!goesOn && spec !== undefined && (
+        <p>{messages.lead}</p>
+        {!isResume && spec !== undefined && (
           <Select
-            label={words.nodes}
-            placeholder={words.allNodes}
+            label={messages.nodes}
+            placeholder={messages.allNodes}
             clearable
-            value={on}
+            value={node}
             data={spec.nodes.map(({ name }) => name)}
-            onChange={setOn}
+            onChange={setNode}
           />
         )}
-        {!goesOn && (
+        {!isResume && (
           <fieldset className="stack plain-set">
-            <legend>{words.certificates}</legend>
+            <legend>{messages.certificates}</legend>
             <div className="buttons">
               {offered.map((group) => (
                 <Checkbox
                   key={group}
-                  label={words.groups[group]}
-                  checked={chosen.includes(group)}
+                  label={messages.groups[group]}
+                  checked={selectedGroups.includes(group)}
                   onChange={({ currentTarget: { checked } }) =>
-                    setChosen(leafGroups.filter((one) => (one === group ? checked : chosen.includes(one))))
+                    setSelectedGroups(leafGroups.filter((one) => (one === group ? checked : selectedGroups.includes(one))))
                   }
                 />
               ))}
             </div>
           </fieldset>
         )}
-        {!goesOn && turns !== undefined && <Touched turns={turns} />}
+        {!isResume && steps !== undefined && <RenewalOutline turns={steps} />}
         <ProblemList problems={renew.problems} />
         <div className="dialog-actions">
           <Button variant="default" onClick={close}>
             {common.cancel}
           </Button>
           <Button
-            disabled={!goesOn && (chosen.length === 0 || turns?.length === 0)}
+            disabled={!isResume && (selectedGroups.length === 0 || steps?.length === 0)}
             loading={renew.busy}
             onClick={() => renew.run()}
           >
-            {goesOn ? goOnRenewing : words.confirm}
+            {isResume ? resumeRenewal : messages.confirm}
           </Button>
         </div>
       </div>
@@ -87,31 +87,31 @@ export function RenewDialog({ flow: { goesOn }, close }: DialogProps<'renew'>) {
   );
 }
 
-const touched = (spec: ClusterSpec, groups: readonly LeafGroup[], on: string | null): Turn[] =>
-  renewalOutline(unsurveyed(spec), { groups, nodes: on === null ? spec.nodes.map(({ name }) => name) : [on] });
+const outlineRenewal = (spec: ClusterSpec, groups: readonly LeafGroup[], node: string | null): Turn[] =>
+  renewalOutline(unsurveyed(spec), { groups, nodes: node === null ? spec.nodes.map(({ name }) => name) : [node] });
 
-/** The largest number of host names that are listed. */
-const most = 4;
-const inShort = (hosts: readonly string[]): readonly string[] =>
-  hosts.length <= most ? hosts : [hosts[0] ?? '', '…', `${hosts.at(-1) ?? ''} (${hosts.length})`];
+/** The maximum number of host names that are listed. */
+const maxListedHosts = 4;
+const abbreviate = (hosts: readonly string[]): readonly string[] =>
+  hosts.length <= maxListedHosts ? hosts : [hosts[0] ?? '', '…', `${hosts.at(-1) ?? ''} (${hosts.length})`];
 
 /** What the renewal will change on each host, shown before it starts. */
-function Touched({ turns }: { readonly turns: readonly Turn[] }) {
-  const words = useWords(renewWords);
-  if (turns.length === 0) return <p role="status">{words.touchesNothing}</p>;
+function RenewalOutline({ turns: steps }: { readonly turns: readonly Turn[] }) {
+  const messages = useWords(renewWords);
+  if (steps.length === 0) return <p role="status">{messages.nothingToRenew}</p>;
   return (
-    <table className="plain" aria-label={words.touches}>
+    <table className="plain" aria-label={messages.outline}>
       <thead>
         <tr>
-          <th>{words.hosts}</th>
-          <th className="right whole">{words.newOnes}</th>
-          <th>{words.restarts}</th>
+          <th>{messages.hosts}</th>
+          <th className="right whole">{messages.newCertificates}</th>
+          <th>{messages.restarts}</th>
         </tr>
       </thead>
       <tbody>
-        {turns.map(({ hosts, certificates, restarts }) => (
+        {steps.map(({ hosts, certificates, restarts }) => (
           <tr key={hosts.join()}>
-            <td>{hosts.length === 0 ? words.ownPlace : <Names names={inShort(hosts)} />}</td>
+            <td>{hosts.length === 0 ? messages.workspace : <Names names={abbreviate(hosts)} />}</td>
             <td className="right number">{certificates}</td>
             <td>{restarts.length === 0 ? '–' : <Names names={restarts.map((unit) => unit.replace(/\.service$/, ''))} />}</td>
           </tr>

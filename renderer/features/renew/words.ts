@@ -8,12 +8,12 @@ export const renewWords = dictionary({
     certificates: 'Certificates',
     nodes: 'Nodes',
     allNodes: 'all nodes',
-    touches: 'What will change',
+    outline: 'What will change',
     hosts: 'Hosts',
-    newOnes: 'New certificates on each',
+    newCertificates: 'New certificates on each',
     restarts: 'Restarts',
-    ownPlace: 'this workspace',
-    touchesNothing:
+    workspace: 'this workspace',
+    nothingToRenew:
       'This selection renews nothing. A certificate that several nodes share is renewed only together with all of them.',
     groups: {
       apiserver: 'API server',
@@ -32,12 +32,12 @@ export const renewWords = dictionary({
     certificates: '范围',
     nodes: '节点',
     allNodes: '所有节点',
-    touches: '影响范围',
+    outline: '影响范围',
     hosts: '主机',
-    newOnes: '每台证书数',
+    newCertificates: '每台证书数',
     restarts: '将重启的组件',
-    ownPlace: '本工作区',
-    touchesNothing: '所选范围内没有可续期的证书。多个节点共用的证书只能在所有这些节点上一起续期。',
+    workspace: '本工作区',
+    nothingToRenew: '所选范围内没有可续期的证书。多个节点共用的证书只能在所有这些节点上一起续期。',
     groups: {
       apiserver: 'API server',
       etcd: 'etcd',

@@ -27,60 +27,69 @@ const isFinding = ({ code }: Problem): boolean => /^(health|drift|etcd)\./.test(
 
 /** Shows what a repair would do, with the manual edits that it keeps or discards, and starts it. */
 export function RepairDialog({ close }: { readonly close: () => void }) {
-  const words = useWords(repairWords);
+  const messages = useWords(repairWords);
   const stages = useWords(operationWords).doing;
   const common = useWords(shared);
   const store = useClusterStore();
   const dir = useCluster(({ summary }) => summary.dir);
   const [discardEdits, setDiscardEdits] = useState(false);
-  const [round, setRound] = useState(0);
-  const [doing, setDoing] = useState<keyof typeof stages>('reach');
+  const [attempt, setAttempt] = useState(0);
+  const [activity, setActivity] = useState<keyof typeof stages>('reach');
   const [plan, setPlan] = useState<Plan | undefined>(undefined);
   const preview = useStream(
-    `${round} ${String(discardEdits)}`,
+    `${attempt} ${String(discardEdits)}`,
     (engine, signal) => engine['repair.preview']({ dir, discardEdits }, signal),
     (item) => {
-      if (item.type === 'doing') setDoing(item.what);
+      if (item.type === 'doing') setActivity(item.what);
       else if (item.type === 'question') store.getState().ask(item.question);
       else setPlan(item);
     },
   );
-  const begin = useAction(async (engine, signal) => {
+  const startRepair = useAction(async (engine, signal) => {
     await store.getState().flush();
     await engine['repair.begin']({ dir, discardEdits }, signal);
     await store.getState().catchUp();
     close();
     goTo({ page: 'cluster', dir, step: 'deploy' });
   });
-  const open = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
-  const hasWork = open.some(({ risk }) => risk !== 'read-only');
+  const pendingSteps = plan?.steps.filter(({ satisfied }) => !satisfied) ?? [];
+  const hasWork = pendingSteps.some(({ risk }) => risk !== 'read-only');
   const health = useLive().seen?.status.health;
-  const needsPerson = health !== undefined && faultsIn(health).length > 0;
+  const needsManualFix = health !== undefined && faultsIn(health).length > 0;
   return (
-    <Modal opened onClose={close} title={words.title} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
+    <Modal opened onClose={close} title={messages.title} size="xl" closeButtonProps={{ 'aria-label': common.close }}>
       <div className="stack">
-        <p>{words.lead}</p>
+        <p>{messages.lead}</p>
         <Checkbox
-          label={words.discard}
-          description={words.discardLead}
+          label={messages.discard}
+          description={messages.discardLead}
           checked={discardEdits}
           onChange={({ currentTarget: { checked } }) => {
             setPlan(undefined);
             setDiscardEdits(checked);
           }}
         />
-        {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setRound(round + 1)} />}
-        {plan === undefined && preview.state !== 'failed' && <Loading what={`${stages[doing]}…`} />}
+        {preview.state === 'failed' && <ProblemList problems={preview.problems} retry={() => setAttempt(attempt + 1)} />}
+        {plan === undefined && preview.state !== 'failed' && <Loading what={`${stages[activity]}…`} />}
         {plan !== undefined && <Warnings problems={plan.warnings.map(({ problem }) => problem)} discardEdits={discardEdits} />}
         {plan !== undefined &&
-          (hasWork ? <Steps steps={open} /> : <p role="status">{needsPerson ? words.onlyByHand : words.nothing}</p>)}
-        <ProblemList problems={begin.problems} />
+          (hasWork ? (
+            <Steps steps={pendingSteps} />
+          ) : (
+            <p role="status">{needsManualFix ? messages.onlyByHand : messages.nothing}</p>
+          ))}
+        <ProblemList problems={startRepair.problems} />
         <div className="dialog-actions">
           <Button variant="default" onClick={close}>
             {common.cancel}
           </Button>
-          <Button {...(discardEdits && { color: 'red' })} disabled={!hasWork} loading={begin.busy} onClick={() => begin.run()}>
-            {discardEdits ? words.confirmDiscard : words.confirm}
+          <Button
+            {...(discardEdits && { color: 'red' })}
+            disabled={!hasWork}
+            loading={startRepair.busy}
+            onClick={() => startRepair.run()}
+          >
+            {discardEdits ? messages.confirmDiscard : messages.confirm}
           </Button>
         </div>
       </div>
@@ -89,10 +98,10 @@ export function RepairDialog({ close }: { readonly close: () => void }) {
 }
 
 function Warnings({ problems, discardEdits }: { readonly problems: readonly Problem[]; readonly discardEdits: boolean }) {
-  const words = useWords(repairWords);
-  // the engine names an edit as a finding, and again with its diff
+  const messages = useWords(repairWords);
+  // the engine reports an edit twice: as a finding, and with its diff
   const edits = same(problems.filter(isEdit), ({ host, params }) => [host, params]).map(
-    (alike) => alike.find(({ evidence }) => evidence !== undefined) ?? alike[0],
+    (group) => group.find(({ evidence }) => evidence !== undefined) ?? group[0],
   );
   const findings = problems.filter((one) => isFinding(one) && !isEdit(one));
   const others = same(
@@ -101,39 +110,39 @@ function Warnings({ problems, discardEdits }: { readonly problems: readonly Prob
   );
   return (
     <>
-      {others.map((alike, at) => (
-        <ProblemCard key={at} problem={alike[0]} hosts={alike.flatMap(({ host }) => host ?? [])} severity="warning" />
+      {others.map((group, index) => (
+        <ProblemCard key={index} problem={group[0]} hosts={group.flatMap(({ host }) => host ?? [])} severity="warning" />
       ))}
-      <Found title={discardEdits ? words.discarded : words.kept} problems={edits} />
-      <Found title={words.findings} problems={findings} />
+      <FindingList title={discardEdits ? messages.discarded : messages.kept} problems={edits} />
+      <FindingList title={messages.findings} problems={findings} />
     </>
   );
 }
 
 /** One line for all hosts with the same finding; an edit has its diff below. */
-function Found({ title, problems }: { readonly title: string; readonly problems: readonly Problem[] }) {
-  const words = useWords(repairWords);
+function FindingList({ title, problems }: { readonly title: string; readonly problems: readonly Problem[] }) {
+  const messages = useWords(repairWords);
   const language = useLanguage();
   const groups = same(problems, (one) => [one.code, one.params, isEdit(one) && one.evidence]);
-  const { shown, filter, more } = useLongList(groups, { first: 5 });
+  const { shown: visibleRows, filter, more: showMore } = useLongList(groups, { first: 5 });
   if (groups.length === 0) return null;
   return (
     <>
       <h3>{title}</h3>
       {filter}
       <ul className="repair-found" aria-label={title}>
-        {shown.map((alike, at) => {
-          const [problem] = alike;
+        {visibleRows.map((group, index) => {
+          const [problem] = group;
           const { what, found } = explainInWindow(problem, language);
-          const hosts = [...new Set(alike.flatMap(({ host }) => host ?? []))];
+          const hosts = [...new Set(group.flatMap(({ host }) => host ?? []))];
           const diff = (problem.evidence ?? []).filter((line) => line !== '');
           return (
-            <li key={at}>
+            <li key={index}>
               <span className="mono">{listed(hosts, language)}</span>{' '}
               {isEdit(problem) ? (
                 <>
                   <code>{found}</code>
-                  {diff.length > 0 ? <Diff lines={diff} /> : <div className="quiet">{words.noDiff}</div>}
+                  {diff.length > 0 ? <Diff lines={diff} /> : <div className="quiet">{messages.noDiff}</div>}
                 </>
               ) : (
                 <>
@@ -147,15 +156,15 @@ function Found({ title, problems }: { readonly title: string; readonly problems:
           );
         })}
       </ul>
-      {more}
+      {showMore}
     </>
   );
 }
 
 const Diff = ({ lines }: { readonly lines: readonly string[] }) => (
   <pre className="listing diff" tabIndex={0}>
-    {lines.map((line, at) => (
-      <span key={at} className={line.startsWith('+') ? 'added' : line.startsWith('-') ? 'removed' : undefined}>
+    {lines.map((line, index) => (
+      <span key={index} className={line.startsWith('+') ? 'added' : line.startsWith('-') ? 'removed' : undefined}>
         {line}
         {'\n'}
       </span>

@@ -10,17 +10,17 @@ export const repairRun: RunExtension = { FailureActions: RepairAgain };
 
 /** A repair plans from the hosts alone, so it is previewed and run again instead of resumed. */
 function RepairAgain() {
-  const words = useWords(repairWords);
+  const messages = useWords(repairWords);
   const { next } = useWords(consoleWords);
   const dir = useCluster(({ summary }) => summary.dir);
-  const begin = useBegin();
+  const openDialog = useBegin();
   return (
     <>
       <Button variant="default" component="a" href={hashOf({ page: 'cluster', dir })}>
         {next.overview}
       </Button>
-      <Button disabled={!begin} onClick={() => begin?.({ operation: 'repair' })}>
-        {words.again}
+      <Button disabled={!openDialog} onClick={() => openDialog?.({ operation: 'repair' })}>
+        {messages.again}
       </Button>
     </>
   );

@@ -13,19 +13,19 @@ import { RecentClusters } from '../welcome/recent-clusters.tsx';
 
 /** Starts a site survey, of servers or of practice nodes, and lists earlier ones. */
 export function BeginSurvey() {
-  const words = useWords(surveyText);
+  const messages = useWords(surveyText);
   const common = useWords(shared);
-  const [known, again] = useCall('surveys', (engine, signal) => engine['clusters.list']({}, signal));
-  const surveys = known.state === 'answered' ? known.answer.clusters.filter(({ stage }) => stage === 'survey') : [];
-  const practise = useAction(async (engine, signal) => {
+  const [listing, refetch] = useCall('surveys', (engine, signal) => engine['clusters.list']({}, signal));
+  const surveys = listing.state === 'answered' ? listing.answer.clusters.filter(({ stage }) => stage === 'survey') : [];
+  const startPractice = useAction(async (engine, signal) => {
     const size = { masters: 3, workers: 2, speed: 10, purpose: 'survey' as const };
     const { dir } = await engine['practice.start'](size, signal);
     goTo({ page: 'cluster', dir, step: 'nodes' });
   });
   return (
     <Screen
-      title={words.beginTitle}
-      lead={words.beginLead}
+      title={messages.beginTitle}
+      lead={messages.beginLead}
       actions={
         <Button variant="default" component="a" href={hashOf(welcome)}>
           {common.back}
@@ -34,24 +34,24 @@ export function BeginSurvey() {
     >
       <div className="choices">
         <NewCluster
-          title={words.real}
-          lead={words.realLead}
-          label={words.name}
-          begin={words.begin}
+          title={messages.real}
+          lead={messages.realLead}
+          label={messages.name}
+          begin={messages.begin}
           first="nodes"
           purpose="survey"
         />
         <section className="panel choice practise" aria-labelledby="practise">
-          <h2 id="practise">{words.practise}</h2>
-          <p className="quiet">{words.practiseLead}</p>
-          <Button variant="default" onClick={() => practise.run()} loading={practise.busy}>
-            {words.practiseDo}
+          <h2 id="practise">{messages.practise}</h2>
+          <p className="quiet">{messages.practiseLead}</p>
+          <Button variant="default" onClick={() => startPractice.run()} loading={startPractice.busy}>
+            {messages.practiseDo}
           </Button>
         </section>
       </div>
-      <ProblemList problems={practise.problems} />
+      <ProblemList problems={startPractice.problems} />
       {surveys.length > 0 && (
-        <RecentClusters title={words.earlier} clusters={{ state: 'answered', answer: surveys }} again={again} />
+        <RecentClusters title={messages.earlier} clusters={{ state: 'answered', answer: surveys }} again={refetch} />
       )}
     </Screen>
   );

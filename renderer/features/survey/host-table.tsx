@@ -14,10 +14,10 @@ import { nodesWords } from '../../locales/nodes.ts';
 import { surveyText } from '../../locales/survey.ts';
 import type { Hosts, HostState } from '../../store/hosts.ts';
 
-/** The largest number of mount points that are shown; the documents have all of them. */
-const mostDisks = 3;
-/** The largest difference of a correct clock. */
-const clockRightMs = 500;
+/** The maximum number of mount points that are shown; the documents have all of them. */
+const maxDisks = 3;
+/** The maximum clock skew that is shown as correct. */
+const maxSkewMs = 500;
 
 /** Every host of the survey with its facts. */
 export function HostTable({
@@ -29,22 +29,26 @@ export function HostTable({
   readonly hosts: Hosts;
   readonly uid: string;
 }) {
-  const words = useWords(surveyText);
-  const { shown, filter, more } = useLongList(nodes, {
+  const messages = useWords(surveyText);
+  const {
+    shown: visibleRows,
+    filter,
+    more: showMore,
+  } = useLongList(nodes, {
     first: nodes.length,
     textOf: ({ name, address }) => textIn([name, address, hosts.get(name)]),
   });
-  const heads = [
-    ...[words.host, words.system, words.kernel, words.power, words.disks, words.cards, words.clock],
-    words.occupants,
+  const headers = [
+    ...[messages.host, messages.system, messages.kernel, messages.resources, messages.disks, messages.nics, messages.clock],
+    messages.occupants,
   ];
   return (
-    <Panel title={words.hosts} aside={filter} flush>
-      <div className="surveyed" tabIndex={0} role="region" aria-label={words.hosts}>
+    <Panel title={messages.hosts} aside={filter} flush>
+      <div className="surveyed" tabIndex={0} role="region" aria-label={messages.hosts}>
         <table className="plain">
           <thead>
             <tr>
-              {heads.map((head) => (
+              {headers.map((head) => (
                 <th key={head} scope="col">
                   {head}
                 </th>
@@ -52,13 +56,13 @@ export function HostTable({
             </tr>
           </thead>
           <tbody>
-            {shown.map((node) => (
+            {visibleRows.map((node) => (
               <Row key={node.key} node={node} host={hosts.get(node.name)} uid={uid} />
             ))}
           </tbody>
         </table>
       </div>
-      {more}
+      {showMore}
     </Panel>
   );
 }
@@ -90,7 +94,7 @@ function Missing({ host }: { readonly host: HostState | undefined }) {
   );
 }
 
-const tone: Readonly<Record<Occupant['what'], string>> = {
+const tones: Readonly<Record<Occupant['what'], string>> = {
   firewall: 'bad',
   runtime: 'warn',
   selinux: 'warn',
@@ -101,7 +105,7 @@ const tone: Readonly<Record<Occupant['what'], string>> = {
 
 function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string }) {
   const common = useWords(shared);
-  const words = useWords(surveyText);
+  const messages = useWords(surveyText);
   const language = useLanguage();
   const { occupant } = surveyWords[language];
   const occupants = occupantsOf(facts, uid);
@@ -117,12 +121,12 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
         <small>cgroup {facts.cgroup}</small>
       </td>
       <td className="number">
-        {words.cpus(number(facts.cpus, language))}
+        {messages.cpus(number(facts.cpus, language))}
         <small>{bytes(facts.memoryBytes, language)}</small>
       </td>
       <td className="number">
         {disksOf(facts)
-          .slice(0, mostDisks)
+          .slice(0, maxDisks)
           .map(({ path, freeBytes, sizeBytes }) => (
             <div key={path}>
               <span className="mono">{path}</span>
@@ -144,25 +148,25 @@ function Cells({ facts, uid }: { readonly facts: HostFacts; readonly uid: string
         ))}
       </td>
       <td className="number">
-        {Math.abs(skewMs) < clockRightMs ? (
-          words.clockRight
+        {Math.abs(skewMs) < maxSkewMs ? (
+          messages.clockCorrect
         ) : (
           <span className="chip warn">{`${skewMs > 0 ? '+' : '−'}${number(Math.round(Math.abs(skewMs) / 100) / 10, language)} s`}</span>
         )}
       </td>
       <td>
         {occupants.length === 0 ? (
-          <span className="quiet">{words.nothing}</span>
+          <span className="quiet">{messages.nothing}</span>
         ) : (
           <ul className="occupants">
-            {occupants.map((one) => (
-              <li key={occupant(one)} className={`chip ${tone[one.what]}`}>
-                {occupant(one)}
+            {occupants.map((item) => (
+              <li key={occupant(item)} className={`chip ${tones[item.what]}`}>
+                {occupant(item)}
               </li>
             ))}
           </ul>
         )}
-        {!occupants.some(({ what }) => what === 'selinux') && <small>{words.selinuxOff}</small>}
+        {!occupants.some(({ what }) => what === 'selinux') && <small>{messages.selinuxOff}</small>}
       </td>
     </>
   );

@@ -6,27 +6,27 @@ import { useLanguage, useWords } from '../../locales/language.tsx';
 import { surveyText } from '../../locales/survey.ts';
 
 /** More reasons are shown as a number. */
-const mostReasons = 4;
+const maxReasons = 4;
 
 /** The newest version for all hosts, and what prevents a newer one. */
 export function NewestKubernetes({ newest: { version, next } }: { readonly newest: Newest }) {
-  const words = useWords(surveyText);
+  const messages = useWords(surveyText);
   const { limit } = surveyWords[useLanguage()];
   const limits = next?.limits ?? [];
   return (
-    <Panel title={words.kubernetes}>
+    <Panel title={messages.kubernetes}>
       <div className="stack">
-        <strong className="newest number">{version ?? words.noVersion}</strong>
+        <strong className="newest number">{version ?? messages.noVersion}</strong>
         {next === undefined ? (
-          <p className="quiet">{words.newest}</p>
+          <p className="quiet">{messages.newest}</p>
         ) : (
           <div className="quiet">
-            {version === undefined ? words.noVersionLead(next.minor) : words.notNewer(next.minor)}
+            {version === undefined ? messages.noVersionLead(next.minor) : messages.notNewer(next.minor)}
             <ul className="reasons">
-              {limits.slice(0, mostReasons).map((one) => (
+              {limits.slice(0, maxReasons).map((one) => (
                 <li key={`${one.host} ${one.of}`}>{limit(one)}</li>
               ))}
-              {limits.length > mostReasons && <li>{words.more(limits.length - mostReasons)}</li>}
+              {limits.length > maxReasons && <li>{messages.more(limits.length - maxReasons)}</li>}
             </ul>
           </div>
         )}

@@ -13,23 +13,23 @@ import { useClusterStore } from '../../store/use-cluster.tsx';
 
 /** The files of a survey: the inventory for building a bundle, and documents. */
 export function SurveyFiles({ survey, disabled }: { readonly survey: Survey; readonly disabled: boolean }) {
-  const words = useWords(surveyText);
+  const messages = useWords(surveyText);
   const language = useLanguage();
   const store = useClusterStore();
-  const surveyed = (): Surveyed => {
+  const collectResults = (): Surveyed => {
     const { draft, summary, hosts } = store.getState();
-    const found = new Map([...hosts].map(([name, host]) => [name, foundOf(host)]));
-    return { ...survey, site: summary.name, cluster: summary.uid, nodes: draft.nodes, found };
+    const probeResults = new Map([...hosts].map(([name, host]) => [name, toProbeResult(host)]));
+    return { ...survey, site: summary.name, cluster: summary.uid, nodes: draft.nodes, found: probeResults };
   };
   const { inventory } = survey;
   const { name } = store.getState().summary;
-  const excel = useAction(async (engine, signal) => {
-    const sheets = surveySheets(surveyed(), language);
-    const made = await engine['documents.workbook']({ name: `${name}-survey`, sheets }, signal);
-    saveBytes(made.name, [made.content]);
+  const saveWorkbook = useAction(async (engine, signal) => {
+    const sheets = surveySheets(collectResults(), language);
+    const workbook = await engine['documents.workbook']({ name: `${name}-survey`, sheets }, signal);
+    saveBytes(workbook.name, [workbook.content]);
   });
   return (
-    <Panel title={words.take}>
+    <Panel title={messages.saveResults}>
       <div className="stack">
         <div className="buttons">
           <Button
@@ -40,26 +40,26 @@ export function SurveyFiles({ survey, disabled }: { readonly survey: Survey; rea
               if (inventory) saveText(`${name}-inventory.json`, 'application/json', inventoryText(inventory));
             }}
           >
-            {words.inventory}
+            {messages.inventory}
           </Button>
-          <Button size="xs" variant="default" disabled={disabled} loading={excel.busy} onClick={() => excel.run()}>
-            {words.excel}
+          <Button size="xs" variant="default" disabled={disabled} loading={saveWorkbook.busy} onClick={() => saveWorkbook.run()}>
+            {messages.excel}
           </Button>
           <Button
             size="xs"
             variant="default"
             disabled={disabled}
-            onClick={() => saveText(`${name}-survey.md`, 'text/markdown', surveyMarkdown(surveyed(), language))}
+            onClick={() => saveText(`${name}-survey.md`, 'text/markdown', surveyMarkdown(collectResults(), language))}
           >
-            {words.markdown}
+            {messages.markdown}
           </Button>
         </div>
-        <small className="quiet">{words.inventoryMeans}</small>
-        <ProblemList problems={excel.problems} />
+        <small className="quiet">{messages.inventoryHint}</small>
+        <ProblemList problems={saveWorkbook.problems} />
       </div>
     </Panel>
   );
 }
 
-const foundOf = (host: HostState): ProbeResult =>
+const toProbeResult = (host: HostState): ProbeResult =>
   host.state === 'known' ? { facts: host.facts } : host.state === 'failed' ? { problems: host.problems } : {};

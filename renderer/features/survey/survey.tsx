@@ -25,36 +25,36 @@ import { SurveyFiles } from './survey-files.tsx';
  * new cluster.
  */
 export function Survey() {
-  const words = useWords(surveyText);
-  const counted = useWords(steps);
+  const messages = useWords(surveyText);
+  const wizardLabels = useWords(steps);
   const title = useWords(shell).steps.survey;
   const language = useLanguage();
   const store = useClusterStore();
   const { dir, uid } = useCluster((state) => state.summary);
-  const draft = useDraft((whole) => whole);
+  const draft = useDraft((draft) => draft);
   // with hundreds of hosts, the checks do not run again for each new one
   const hosts = useDeferredValue(useCluster((state) => state.hosts));
   const surveying = useCluster((state) => state.surveying);
   const surveyProblems = useCluster((state) => state.surveyProblems);
   const { nodes } = draft;
   const facts = useMemo(() => {
-    const known = new Map<string, HostFacts>();
-    for (const [name, host] of hosts) if (host.state === 'known') known.set(name, host.facts);
-    return known;
+    const factsByHost = new Map<string, HostFacts>();
+    for (const [name, host] of hosts) if (host.state === 'known') factsByHost.set(name, host.facts);
+    return factsByHost;
   }, [hosts]);
   const survey = useMemo(() => surveyOf(draft, facts, uid), [draft, facts, uid]);
-  const failed = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
-  const known = nodes.filter(({ name }) => facts.has(name)).length;
-  const all = nodes.length > 0 && known === nodes.length;
+  const hostProblems = [...hosts.values()].flatMap((host) => (host.state === 'failed' ? host.problems : []));
+  const probedCount = nodes.filter(({ name }) => facts.has(name)).length;
+  const areAllProbed = nodes.length > 0 && probedCount === nodes.length;
   const toNodes = () => goTo({ page: 'cluster', dir, step: 'nodes' });
-  const look = (only?: readonly string[]) => {
-    const { flush, survey: begin } = store.getState();
-    void flush().then(() => begin('', only));
+  const probe = (only?: readonly string[]) => {
+    const { flush, survey: startSurvey } = store.getState();
+    void flush().then(() => startSurvey('', only));
   };
   /** Uses the same nodes for a cluster. Their facts may be old, so the hosts are probed again. */
   const deploy = () => {
     const { edit, flush, refresh, forgetHosts } = store.getState();
-    edit((typed) => ({ ...typed, purpose: undefined }));
+    edit((previous) => ({ ...previous, purpose: undefined }));
     forgetHosts([...hosts.keys()]);
     void flush().then(refresh);
     goTo({ page: 'cluster', dir, step: 'package' });
@@ -65,32 +65,34 @@ export function Survey() {
   return (
     <Screen
       title={title}
-      lead={words.lead}
-      why={nodes.length > 0 && !all ? words.notAll : undefined}
+      lead={messages.lead}
+      why={nodes.length > 0 && !areAllProbed ? messages.notAll : undefined}
       actions={
         nodes.length === 0 ? (
-          <Button onClick={toNodes}>{words.toNodes}</Button>
+          <Button onClick={toNodes}>{messages.toNodes}</Button>
         ) : (
           <>
-            <Button variant={all ? 'default' : 'filled'} loading={surveying} onClick={() => look()}>
-              {known > 0 ? words.lookAgain : words.look}
+            <Button variant={areAllProbed ? 'default' : 'filled'} loading={surveying} onClick={() => probe()}>
+              {probedCount > 0 ? messages.probeAgain : messages.probe}
             </Button>
-            <Button variant={all ? 'filled' : 'default'} onClick={deploy}>
-              {words.deploy}
+            <Button variant={areAllProbed ? 'filled' : 'default'} onClick={deploy}>
+              {messages.deploy}
             </Button>
           </>
         )
       }
     >
       <ProblemList problems={surveyProblems} />
-      {known === 0 && failed.length === 0 && <Blank title={surveying ? counted.checking : words.empty} lead={words.emptyLead} />}
-      {known > 0 && (
+      {probedCount === 0 && hostProblems.length === 0 && (
+        <Blank title={surveying ? wizardLabels.checking : messages.empty} lead={messages.emptyLead} />
+      )}
+      {probedCount > 0 && (
         <>
           <div className="counts" role="status">
-            <span className={all ? 'chip ok' : 'chip warn'}>{words.seen(known, nodes.length)}</span>
-            <span className={blockers > 0 ? 'chip bad' : 'chip'}>{counted.blockers(blockers)}</span>
-            <span className={warnings > 0 ? 'chip warn' : 'chip'}>{counted.warnings(warnings)}</span>
-            <span className="quiet">{words.seenAt(moment(Math.max(...[...facts.values()].map(seenAt)), language))}</span>
+            <span className={areAllProbed ? 'chip ok' : 'chip warn'}>{messages.probedCount(probedCount, nodes.length)}</span>
+            <span className={blockers > 0 ? 'chip bad' : 'chip'}>{wizardLabels.blockers(blockers)}</span>
+            <span className={warnings > 0 ? 'chip warn' : 'chip'}>{wizardLabels.warnings(warnings)}</span>
+            <span className="quiet">{messages.probedAt(moment(Math.max(...[...facts.values()].map(seenAt)), language))}</span>
           </div>
           <div className="halves even">
             <NewestKubernetes newest={survey.newest} />
@@ -99,18 +101,18 @@ export function Survey() {
           <HostTable nodes={nodes} hosts={hosts} uid={uid} />
         </>
       )}
-      <Unreached problems={failed} again={look} looking={surveying} />
-      {known > 0 && (
-        <section className="problems" aria-label={words.findings}>
-          <h2>{words.findings}</h2>
-          {!nodes.some(({ roles }) => roles !== 'worker') && <p className="quiet">{words.noMaster}</p>}
-          {survey.findings.length === 0 && <Blank title={words.clean} lead={words.cleanLead} />}
+      <Unreached problems={hostProblems} again={probe} looking={surveying} />
+      {probedCount > 0 && (
+        <section className="problems" aria-label={messages.findings}>
+          <h2>{messages.findings}</h2>
+          {!nodes.some(({ roles }) => roles !== 'worker') && <p className="quiet">{messages.noMaster}</p>}
+          {survey.findings.length === 0 && <Blank title={messages.clean} lead={messages.cleanLead} />}
           {cards.map((card) => (
             <FindingCard
               key={JSON.stringify([card[0].check, card[0].problem.code, card[0].problem.host, card[0].problem.params])}
               alike={card}
               surveying={surveying}
-              survey={look}
+              survey={probe}
             />
           ))}
         </section>

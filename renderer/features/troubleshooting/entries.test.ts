@@ -3,11 +3,11 @@ import { entriesIn } from './entries.ts';
 
 const entry = (id: string) => entriesIn('en').find((one) => one.id === id);
 
-test('a problem has what its remedies refer to', () => {
+test('a problem entry includes the example that its remedies refer to', () => {
   expect(entry('bundle.untrusted')?.todo.join()).toContain('the one above');
   expect(entry('bundle.untrusted')?.example?.found).toContain('ed25519:');
 });
 
-test('a cause has its commands', () => {
+test('a cause entry includes its commands', () => {
   expect(entry('disk-full')?.commands.join()).toContain('df ');
 });

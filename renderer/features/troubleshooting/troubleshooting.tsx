@@ -15,25 +15,25 @@ import './troubleshooting.css';
 
 const placeholder = 'dial tcp 10.0.0.10:6443: connect: no route to host';
 /** The last lines of a pasted log that are searched. */
-const mostLines = 5000;
+const maxLines = 5000;
 
-/** Explains a message: recognises causes in pasted output, and finds what Barque can say by its words. Asks no host. */
+/** The troubleshooting page: recognises known causes in pasted output, and searches Barque's messages. It contacts no host. */
 export function Troubleshooting() {
-  const words = useWords(troubleshooting);
+  const messages = useWords(troubleshooting);
   const language = useLanguage();
-  const [typed, setTyped] = useState('');
-  const asked = useDeferredValue(typed);
-  const recognised = useMemo(() => causesIn(asked.split('\n').slice(-mostLines)), [asked]);
+  const [query, setQuery] = useState('');
+  const deferredQuery = useDeferredValue(query);
+  const recognised = useMemo(() => causesIn(deferredQuery.split('\n').slice(-maxLines)), [deferredQuery]);
   const entries = useMemo(() => entriesIn(language), [language]);
-  const found = useMemo(() => wanted(entries, asked, textIn), [entries, asked]);
-  const from = (of: Entry['of']) => found.filter((entry) => entry.of === of);
+  const matches = useMemo(() => wanted(entries, deferredQuery, textIn), [entries, deferredQuery]);
+  const matchesFrom = (source: Entry['of']) => matches.filter((entry) => entry.of === source);
   return (
-    <Screen title={words.title} lead={words.lead}>
+    <Screen title={messages.title} lead={messages.lead}>
       <Textarea
-        label={words.ask}
+        label={messages.ask}
         placeholder={placeholder}
-        value={typed}
-        onChange={(event) => setTyped(event.currentTarget.value)}
+        value={query}
+        onChange={(event) => setQuery(event.currentTarget.value)}
         autosize
         minRows={2}
         maxRows={8}
@@ -41,7 +41,7 @@ export function Troubleshooting() {
         autoComplete="off"
       />
       {recognised.length > 0 && (
-        <Panel title={words.recognised}>
+        <Panel title={messages.recognised}>
           <div className="problem warning recognised">
             {recognised.map((one) => (
               <KnownCause key={one.cause.id} recognised={one} />
@@ -49,11 +49,11 @@ export function Troubleshooting() {
           </div>
         </Panel>
       )}
-      <Entries title={words.causes} entries={from('others')} />
-      <Entries title={words.known} entries={from('barque')} />
-      {recognised.length + found.length === 0 && (
+      <Entries title={messages.causes} entries={matchesFrom('others')} />
+      <Entries title={messages.known} entries={matchesFrom('barque')} />
+      {recognised.length + matches.length === 0 && (
         <p className="quiet" role="status">
-          {words.none}
+          {messages.none}
         </p>
       )}
     </Screen>
@@ -61,24 +61,24 @@ export function Troubleshooting() {
 }
 
 function Entries({ title, entries }: { readonly title: string; readonly entries: readonly Entry[] }) {
-  const words = useWords(troubleshooting);
-  const { shown, more } = useLongList(entries);
+  const messages = useWords(troubleshooting);
+  const { shown: visibleRows, more: showMore } = useLongList(entries);
   if (entries.length === 0) return null;
   return (
     <Panel title={title} aside={<span className="chip number">{entries.length}</span>}>
       <div className="entries">
-        {shown.map(({ id, what, example, todo, commands }) => (
+        {visibleRows.map(({ id, what, example, todo: remedies, commands }) => (
           <details key={id} className="disclosure">
             <summary>
               <Prose text={what} /> <code>{id}</code>
             </summary>
             {example && (
               <p className="quiet">
-                <Prose text={words.example(example.found, example.expected)} />
+                <Prose text={messages.example(example.found, example.expected)} />
               </p>
             )}
             <ul>
-              {todo.map((one) => (
+              {remedies.map((one) => (
                 <li key={one}>
                   <Prose text={one} />
                 </li>
@@ -88,7 +88,7 @@ function Entries({ title, entries }: { readonly title: string; readonly entries:
           </details>
         ))}
       </div>
-      {more}
+      {showMore}
     </Panel>
   );
 }

@@ -19,13 +19,13 @@ import { upgradeWords } from './words.ts';
 /** The versions that the nodes run, how long they are supported, and the bundle to upgrade them with. */
 export function Upgrade() {
   const title = useWords(upgradePage.title);
-  const words = useWords(consoleWords);
+  const messages = useWords(consoleWords);
   const isPaused = useCluster(({ summary }) => summary.condition?.kind === 'upgrade-paused');
   return (
     <Screen title={title}>
       {isPaused && (
         <div className="banner warn" role="status">
-          <span>{words.advice['resume-upgrade']('')}</span>
+          <span>{messages.advice['resume-upgrade']('')}</span>
           <ResumeUpgrade variant="filled" />
         </div>
       )}
@@ -36,48 +36,50 @@ export function Upgrade() {
 }
 
 function Versions({ status }: { readonly status: ClusterStatus }) {
-  const words = useWords(upgradeWords);
+  const messages = useWords(upgradeWords);
   const support = supportOf(status);
-  const counted = (versions: readonly string[]): string =>
+  const countVersions = (versions: readonly string[]): string =>
     [...new Set(versions)].map((version) => `${version} × ${versions.filter((one) => one === version).length}`).join(', ') || '–';
   return (
-    <Panel title={words.versions}>
+    <Panel title={messages.versions}>
       <div className="stack">
         <dl className="facts">
           <div>
             <dt>kubelet</dt>
-            <dd className="mono">{counted((status.nodes ?? []).map(({ version }) => version))}</dd>
+            <dd className="mono">{countVersions((status.nodes ?? []).map(({ version }) => version))}</dd>
           </div>
           <div>
             <dt>etcd</dt>
-            <dd className="mono">{counted(status.etcd.flatMap((member) => ('version' in member ? member.version : [])))}</dd>
+            <dd className="mono">
+              {countVersions(status.etcd.flatMap((member) => ('version' in member ? member.version : [])))}
+            </dd>
           </div>
         </dl>
-        {support && <p>{(support.hasEnded ? words.supportEnded : words.supported)(support.version, support.until)}</p>}
+        {support && <p>{(support.hasEnded ? messages.supportEnded : messages.supported)(support.version, support.until)}</p>}
       </div>
     </Panel>
   );
 }
 
 function Target({ variant }: { readonly variant: 'filled' | 'default' }) {
-  const words = useWords(upgradeWords);
+  const messages = useWords(upgradeWords);
   const language = useLanguage();
   const practice = useCluster(({ summary }) => summary.practice);
-  const present = useDraft((draft) => draft.bundle);
-  const [bundle, setBundle] = useState(practice ? upgradeBundleOf(present) : '');
+  const currentBundle = useDraft((draft) => draft.bundle);
+  const [bundle, setBundle] = useState(practice ? upgradeBundleOf(currentBundle) : '');
   const [services, setServices] = useState<string[]>([]);
   return (
-    <Panel title={words.target}>
+    <Panel title={messages.target}>
       <div className="stack">
         <TextInput
-          label={words.bundle}
-          description={words.bundleHint}
+          label={messages.bundle}
+          description={messages.bundleHint}
           value={bundle}
           onChange={(event) => setBundle(event.currentTarget.value)}
         />
         {!practice && <ServicesInput value={services} onChange={setServices} />}
         <div className="buttons">
-          <BrowseButton size="xs" title={words.bundle} wanted="bundle" choose={setBundle} />
+          <BrowseButton size="xs" title={messages.bundle} wanted="bundle" choose={setBundle} />
           <FlowButton
             variant={variant}
             disabled={bundle.trim() === '' || !areServices(services)}

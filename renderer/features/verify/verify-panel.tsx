@@ -12,7 +12,7 @@ export const verifyRun: RunExtension = { restart: (engine, input, signal) => eng
 
 /** Starts a run with every test of the cluster, which finds more than its status shows. */
 export function VerifyPanel() {
-  const words = useWords(verifyWords);
+  const messages = useWords(verifyWords);
   const store = useClusterStore();
   const verify = useAction(async (engine, signal) => {
     const { dir } = store.getState().summary;
@@ -22,14 +22,14 @@ export function VerifyPanel() {
   });
   return (
     <Panel
-      title={words.title}
+      title={messages.title}
       aside={
         <Button size="xs" variant="default" loading={verify.busy} onClick={() => verify.run()}>
-          {words.start}
+          {messages.start}
         </Button>
       }
     >
-      <p className="quiet">{words.lead}</p>
+      <p className="quiet">{messages.lead}</p>
       <ProblemList problems={verify.problems} />
     </Panel>
   );

@@ -5,10 +5,10 @@ test.each([
   ['prod', 'prod'],
   ['  Prod-1 ', 'prod-1'],
   ['ｄｅｍｏ－１', 'demo-1'],
-])('%j gives %s', (typed, name) => {
-  expect(clusterName(typed)).toBe(name);
+])('normalises the cluster name %j to %s', (text, name) => {
+  expect(clusterName(text)).toBe(name);
 });
 
-test.each(['', ' ', '　', 'a_b', '-a', 'a-', '../../x', '集群', 'x'.repeat(64)])('%j is not a valid name', (typed) => {
-  expect(clusterName(typed)).toBeUndefined();
+test.each(['', ' ', '　', 'a_b', '-a', 'a-', '../../x', '集群', 'x'.repeat(64)])('rejects the cluster name %j', (text) => {
+  expect(clusterName(text)).toBeUndefined();
 });

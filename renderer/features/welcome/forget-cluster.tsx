@@ -4,21 +4,21 @@ import { useAction } from '../../api/use-action.ts';
 import { useWords } from '../../locales/language.tsx';
 import { welcome } from '../../locales/welcome.ts';
 
-/** Removes a cluster from the list on this computer; errors are shown below the list. */
-export function useForget(changed: () => void): readonly [forget: (dir: string) => void, problems: readonly Problem[]] {
+/** Removes a cluster from the list of known clusters; its workspace stays. Errors are shown below the list. */
+export function useForget(onChanged: () => void): readonly [forget: (dir: string) => void, problems: readonly Problem[]] {
   const forget = useAction(async (engine, signal, dir: string) => {
     await engine['clusters.forget']({ dir }, signal);
-    changed();
+    onChanged();
   });
   return [forget.run, forget.problems];
 }
 
 /** The last cell of a list's row. */
 export function ForgetCell({ name, forget }: { readonly name: string; readonly forget: () => void }) {
-  const words = useWords(welcome);
+  const messages = useWords(welcome);
   return (
     <td className="right">
-      <CloseButton size="sm" aria-label={words.forgetName(name)} title={words.forget} onClick={forget} />
+      <CloseButton size="sm" aria-label={messages.forgetName(name)} title={messages.forget} onClick={forget} />
     </td>
   );
 }

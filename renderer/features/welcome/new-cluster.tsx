@@ -14,12 +14,12 @@ export function NewCluster({
   title,
   lead,
   label,
-  begin,
-  first,
+  begin: submitLabel,
+  first: firstStep,
   purpose,
   bundle,
-  taken = [],
-  isNext = true,
+  taken: existingNames = [],
+  isNext: isPrimary = true,
 }: {
   readonly title: string;
   readonly lead: string;
@@ -28,42 +28,42 @@ export function NewCluster({
   /** The first step to open. */
   readonly first: StepName;
   readonly purpose?: Draft['purpose'];
-  /** The path of its package. */
+  /** The path of its bundle. */
   readonly bundle?: string | undefined;
   /** The names of other clusters. */
   readonly taken?: readonly string[];
-  /** Whether it is the most likely action on its screen. */
+  /** Whether it is the screen's primary action. */
   readonly isNext?: boolean;
 }) {
-  const words = useWords(welcome);
+  const messages = useWords(welcome);
   const heading = useId();
   const [name, setName] = useState('');
-  const [asked, setAsked] = useState(false);
-  const create = useAction(async (engine, signal, called: string) => {
-    const { dir } = await engine['clusters.create']({ name: called, purpose, bundle }, signal);
-    goTo({ page: 'cluster', dir, step: first });
+  const [isSubmitted, setSubmitted] = useState(false);
+  const create = useAction(async (engine, signal, validName: string) => {
+    const { dir } = await engine['clusters.create']({ name: validName, purpose, bundle }, signal);
+    goTo({ page: 'cluster', dir, step: firstStep });
   });
-  const meant = clusterName(name);
-  const isTaken = meant !== undefined && taken.includes(meant);
-  const submit = (event: SubmitEvent) => {
+  const normalised = clusterName(name);
+  const isTaken = normalised !== undefined && existingNames.includes(normalised);
+  const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
-    setAsked(true);
-    if (meant !== undefined && !isTaken) create.run(meant);
+    setSubmitted(true);
+    if (normalised !== undefined && !isTaken) create.run(normalised);
   };
   return (
     <section className="panel choice deploy" aria-labelledby={heading}>
       <h2 id={heading}>{title}</h2>
       <p className="quiet">{lead}</p>
-      <form onSubmit={submit}>
+      <form onSubmit={handleSubmit}>
         <TextInput
           label={label}
           placeholder="prod"
           value={name}
           onChange={(event) => setName(event.currentTarget.value.trim().toLowerCase())}
-          error={isTaken ? words.nameTaken : asked && meant === undefined ? words.deployNameWrong : undefined}
+          error={isTaken ? messages.nameTaken : isSubmitted && normalised === undefined ? messages.deployNameInvalid : undefined}
         />
-        <Button type="submit" variant={isNext ? 'filled' : 'default'} loading={create.busy}>
-          {begin}
+        <Button type="submit" variant={isPrimary ? 'filled' : 'default'} loading={create.busy}>
+          {submitLabel}
         </Button>
       </form>
       <ProblemList problems={create.problems} />

@@ -7,48 +7,48 @@ import { ProblemList } from '../../components/problem-card.tsx';
 import { Screen } from '../../components/screen.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';
-import { hashOf, welcome as first } from '../../router/route.ts';
+import { hashOf, welcome } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { whereLeft } from './recent-clusters.tsx';
 import { startWords } from './words.ts';
 
 /** Opens a workspace that is not in the list: from another computer, or from the command line. */
 export function Open() {
-  const words = useWords(startWords);
+  const messages = useWords(startWords);
   const common = useWords(shared);
-  const form = useId();
+  const formId = useId();
   const [path, setPath] = useState('');
   const open = useAction(async (engine, signal, dir: string) => {
     goTo(whereLeft(await engine['clusters.open']({ dir }, signal)));
   });
-  const submit = (event: SubmitEvent) => {
+  const handleSubmit = (event: SubmitEvent) => {
     event.preventDefault();
     if (path.trim() !== '') open.run(path.trim());
   };
   return (
     <Screen
-      title={words.openTitle}
-      lead={words.openIntro}
+      title={messages.openTitle}
+      lead={messages.openIntro}
       actions={
         <>
-          <Button variant="default" component="a" href={hashOf(first)}>
+          <Button variant="default" component="a" href={hashOf(welcome)}>
             {common.back}
           </Button>
-          <Button type="submit" form={form} disabled={path.trim() === ''} loading={open.busy}>
-            {words.openDo}
+          <Button type="submit" form={formId} disabled={path.trim() === ''} loading={open.busy}>
+            {messages.openDo}
           </Button>
         </>
       }
     >
       <Panel>
-        <form id={form} onSubmit={submit} className="path-field">
-          <TextInput label={words.openFolder} value={path} onChange={(event) => setPath(event.currentTarget.value)} />
-          <BrowseButton title={words.openTitle} wanted="workspace" choose={setPath} />
+        <form id={formId} onSubmit={handleSubmit} className="path-field">
+          <TextInput label={messages.openFolder} value={path} onChange={(event) => setPath(event.currentTarget.value)} />
+          <BrowseButton title={messages.openTitle} wanted="workspace" choose={setPath} />
         </form>
       </Panel>
       <ProblemList problems={open.problems} />
       <div className="halves even">
-        {words.openWays.map(([title, text]) => (
+        {messages.openWays.map(([title, text]) => (
           <Panel key={title} title={title}>
             <p className="quiet">{text}</p>
           </Panel>

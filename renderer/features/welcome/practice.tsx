@@ -9,15 +9,15 @@ import { Topology } from '../../components/topology.tsx';
 import { useWords } from '../../locales/language.tsx';
 import { shared } from '../../locales/shared.ts';
 import { welcome } from '../../locales/welcome.ts';
-import { hashOf, welcome as first } from '../../router/route.ts';
+import { hashOf, welcome as welcomeRoute } from '../../router/route.ts';
 import { goTo } from '../../router/use-route.tsx';
 import { startWords } from './words.ts';
 
 const workerCounts = ['0', '1', '2', '3', '5', '10', '30', '97'];
 type Speed = '1' | '10' | '50';
 
-/** With the addresses that practice hosts get. */
-const drawn = (role: 'master' | 'worker', count: string): DrawnNode[] =>
+/** Builds the diagram's nodes, with the addresses that practice hosts get. */
+const diagramNodes = (role: 'master' | 'worker', count: string): DrawnNode[] =>
   Array.from({ length: Number(count) }, (_, i) => ({
     name: `${role}-${i + 1}`,
     address: role === 'master' ? `10.90.0.${11 + i}` : `10.90.1.${1 + i}`,
@@ -27,13 +27,13 @@ const drawn = (role: 'master' | 'worker', count: string): DrawnNode[] =>
 
 /** Starts simulated nodes in the engine's process, and opens the same steps as for real ones. */
 export function Practice() {
-  const words = useWords(startWords);
+  const messages = useWords(startWords);
   const { practiseDo } = useWords(welcome);
   const common = useWords(shared);
   const [masters, setMasters] = useState('3');
   const [workers, setWorkers] = useState('2');
   const [speed, setSpeed] = useState<Speed>('10');
-  const label = useId();
+  const labelId = useId();
   const start = useAction(async (engine, signal) => {
     const input = { masters: Number(masters), workers: Number(workers), speed: Number(speed) };
     const { dir } = await engine['practice.start'](input, signal);
@@ -41,12 +41,12 @@ export function Practice() {
   });
   return (
     <Screen
-      title={words.practiceTitle}
-      lead={words.practiceLead}
-      why={words.from}
+      title={messages.practiceTitle}
+      lead={messages.practiceLead}
+      why={messages.from}
       actions={
         <>
-          <Button variant="default" component="a" href={hashOf(first)}>
+          <Button variant="default" component="a" href={hashOf(welcomeRoute)}>
             {common.back}
           </Button>
           <Button onClick={() => start.run()} loading={start.busy}>
@@ -58,28 +58,33 @@ export function Practice() {
       <Panel>
         <div className="fields">
           <div>
-            <span id={label} className="label">
-              {words.masters}
+            <span id={labelId} className="label">
+              {messages.masters}
             </span>
-            <SegmentedControl aria-labelledby={label} value={masters} onChange={setMasters} data={['1', '3', '5']} />
-            <small className="quiet">{words.mastersHint}</small>
+            <SegmentedControl aria-labelledby={labelId} value={masters} onChange={setMasters} data={['1', '3', '5']} />
+            <small className="quiet">{messages.mastersHint}</small>
           </div>
-          <Select label={words.workers} value={workers} onChange={(value) => setWorkers(value ?? '2')} data={workerCounts} />
+          <Select label={messages.workers} value={workers} onChange={(value) => setWorkers(value ?? '2')} data={workerCounts} />
           <Select
-            label={words.speed}
+            label={messages.speed}
             value={speed}
             onChange={(value) => setSpeed(value ?? '10')}
             data={[
-              { value: '1' as const, label: words.speeds['1'] },
-              { value: '10' as const, label: words.speeds['10'] },
-              { value: '50' as const, label: words.speeds['50'] },
+              { value: '1' as const, label: messages.speeds['1'] },
+              { value: '10' as const, label: messages.speeds['10'] },
+              { value: '50' as const, label: messages.speeds['50'] },
             ]}
           />
         </div>
       </Panel>
       <ProblemList problems={start.problems} />
       <Panel>
-        <Topology cluster={{ endpoint: 'Kubernetes API', nodes: [...drawn('master', masters), ...drawn('worker', workers)] }} />
+        <Topology
+          cluster={{
+            endpoint: 'Kubernetes API',
+            nodes: [...diagramNodes('master', masters), ...diagramNodes('worker', workers)],
+          }}
+        />
       </Panel>
     </Screen>
   );

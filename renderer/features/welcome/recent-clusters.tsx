@@ -12,9 +12,9 @@ import { welcome } from '../../locales/welcome.ts';
 import { hashOf, type Route } from '../../router/route.ts';
 import { ForgetCell, useForget } from './forget-cluster.tsx';
 
-/** The screen on which to continue with a cluster. */
-export function whereLeft({ dir, stage, stands, condition }: ClusterSummary): Route {
-  if (stage === 'draft' ? condition !== undefined : stands && stage === 'failed') return { page: 'cluster', dir };
+/** Returns the route at which the operator continues with a cluster. */
+export function whereLeft({ dir, stage, stands: isDeployed, condition }: ClusterSummary): Route {
+  if (stage === 'draft' ? condition !== undefined : isDeployed && stage === 'failed') return { page: 'cluster', dir };
   switch (stage) {
     case 'survey':
       return { page: 'cluster', dir, step: 'survey' };
@@ -34,111 +34,117 @@ type Clusters = readonly ClusterSummary[];
 /** Whether its run is in progress or was interrupted, which is probably why the operator is back. */
 export const isUnfinished = ({ stage }: ClusterSummary): boolean => stage === 'interrupted' || stage === 'running';
 
-/** Whether it continues only on request. */
-const waits = ({ stage, run }: ClusterSummary): boolean => stage === 'interrupted' || run?.paused === true;
+/** Whether the run waits for the operator to resume it. */
+const needsResume = ({ stage, run }: ClusterSummary): boolean => stage === 'interrupted' || run?.paused === true;
 
-/** A link to each of these runs; the first that waits for the operator is the main action. */
+/** A banner for each unfinished run; the first that waits for the operator has the primary button. */
 export function UnfinishedClusters({ clusters }: { readonly clusters: Clusters }) {
-  const first = clusters.find(waits);
+  const first = clusters.find(needsResume);
   return clusters.map((cluster) => <Unfinished key={cluster.dir} cluster={cluster} isNext={cluster === first} />);
 }
 
-/** The clusters on this computer. */
+/** The clusters known on the operator's machine. */
 export function RecentClusters({
   clusters,
-  again,
+  again: refetch,
   title,
 }: {
   readonly clusters: Asked<Clusters>;
   readonly again: () => void;
   readonly title?: string;
 }) {
-  const words = useWords(welcome);
+  const messages = useWords(welcome);
   return (
-    <Panel title={title ?? words.recent} flush>
-      <Answer of={clusters} again={again}>
+    <Panel title={title ?? messages.recent} flush>
+      <Answer of={clusters} again={refetch}>
         {(list) =>
-          list.length === 0 ? <Blank title={words.none} lead={words.noneLead} /> : <ClusterList list={list} changed={again} />
+          list.length === 0 ? (
+            <Blank title={messages.none} lead={messages.noneLead} />
+          ) : (
+            <ClusterList list={list} changed={refetch} />
+          )
         }
       </Answer>
     </Panel>
   );
 }
 
-function Unfinished({ cluster, isNext }: { readonly cluster: ClusterSummary; readonly isNext: boolean }) {
-  const words = useWords(welcome);
-  const { stage, stands, run } = cluster;
+function Unfinished({ cluster, isNext: isPrimary }: { readonly cluster: ClusterSummary; readonly isNext: boolean }) {
+  const messages = useWords(welcome);
+  const { stage, stands: isDeployed, run } = cluster;
   const stopped = run?.outcome === 'cancelled' ? 'cancelled' : 'interrupted';
-  const is = stage === 'interrupted' ? stopped : run?.paused === true ? 'paused' : 'running';
+  const runState = stage === 'interrupted' ? stopped : run?.paused === true ? 'paused' : 'running';
   const { title, lead } = {
-    interrupted: { title: stands ? words.laterInterrupted : words.interrupted, lead: words.interruptedLead },
-    cancelled: { title: stands ? words.laterCancelled : words.cancelled, lead: words.interruptedLead },
-    paused: { title: stands ? words.laterPaused : words.paused, lead: words.pausedLead },
-    running: { title: stands ? words.laterRunning : words.running, lead: words.runningLead },
-  }[is];
+    interrupted: { title: isDeployed ? messages.laterInterrupted : messages.interrupted, lead: messages.interruptedLead },
+    cancelled: { title: isDeployed ? messages.laterCancelled : messages.cancelled, lead: messages.interruptedLead },
+    paused: { title: isDeployed ? messages.laterPaused : messages.paused, lead: messages.pausedLead },
+    running: { title: isDeployed ? messages.laterRunning : messages.running, lead: messages.runningLead },
+  }[runState];
   return (
-    <div className={waits(cluster) ? 'banner warn' : 'banner run'} role="status">
+    <div className={needsResume(cluster) ? 'banner warn' : 'banner run'} role="status">
       <div>
         <strong>{title(cluster.name)}</strong>
         <p>{lead}</p>
       </div>
-      <Button component="a" href={hashOf(whereLeft(cluster))} variant={isNext ? 'filled' : 'default'}>
-        {waits(cluster) ? words.resume : words.look}
+      <Button component="a" href={hashOf(whereLeft(cluster))} variant={isPrimary ? 'filled' : 'default'}>
+        {needsResume(cluster) ? messages.resume : messages.view}
       </Button>
     </div>
   );
 }
 
-function ClusterList({ list, changed }: { readonly list: Clusters; readonly changed: () => void }) {
-  const words = useWords(welcome);
+function ClusterList({ list, changed: onChanged }: { readonly list: Clusters; readonly changed: () => void }) {
+  const messages = useWords(welcome);
   const language = useLanguage();
-  const [forget, problems] = useForget(changed);
-  const { shown, filter, more } = useLongList(list, { first: list.length });
+  const [forget, problems] = useForget(onChanged);
+  const { shown: visibleRows, filter, more: showMore } = useLongList(list, { first: list.length });
   return (
     <>
       {filter && <div className="note">{filter}</div>}
       <table className="plain clusters">
         <thead>
           <tr>
-            <th>{words.name}</th>
-            <th>{words.state}</th>
+            <th>{messages.name}</th>
+            <th>{messages.state}</th>
             <th>Kubernetes</th>
-            <th>{words.nodesReady}</th>
-            <th>{words.lastBackup}</th>
-            <th>{words.certificates}</th>
+            <th>{messages.nodesReady}</th>
+            <th>{messages.lastBackup}</th>
+            <th>{messages.certificates}</th>
             <th>
-              <span className="unseen">{words.forget}</span>
+              <span className="unseen">{messages.forget}</span>
             </th>
           </tr>
         </thead>
         <tbody>
-          {shown.map((cluster) => (
+          {visibleRows.map((cluster) => (
             <tr key={cluster.dir}>
               <td>
                 <a href={hashOf(whereLeft(cluster))}>{cluster.name}</a>
-                {cluster.practice && <span className="chip practise">{words.practice}</span>}
+                {cluster.practice && <span className="chip practise">{messages.practice}</span>}
                 <div className="mono quiet" title={cluster.dir}>
                   {cluster.dir}
                 </div>
               </td>
               <td>
                 <StageChips of={cluster} />
-                {cluster.health && <div className="quiet checked-at">{words.checked(moment(cluster.health.at, language))}</div>}
+                {cluster.health && (
+                  <div className="quiet checked-at">{messages.checked(moment(cluster.health.at, language))}</div>
+                )}
               </td>
-              <Figures health={cluster.health} />
+              <HealthCells health={cluster.health} />
               <ForgetCell name={cluster.name} forget={() => forget(cluster.dir)} />
             </tr>
           ))}
         </tbody>
       </table>
-      {more}
+      {showMore}
       <ProblemList problems={problems} />
     </>
   );
 }
 
-/** What the last health check saw. */
-function Figures({ health }: Pick<ClusterSummary, 'health'>) {
+/** The table cells with the results of the last health check. */
+function HealthCells({ health }: Pick<ClusterSummary, 'health'>) {
   const language = useLanguage();
   const { version, nodes, backedUp, expires } = health ?? {};
   const cells = [
@@ -147,8 +153,8 @@ function Figures({ health }: Pick<ClusterSummary, 'health'>) {
     backedUp && day(backedUp, language),
     expires && day(expires, language),
   ];
-  return cells.map((text, at) => (
-    <td key={at} className="number">
+  return cells.map((text, index) => (
+    <td key={index} className="number">
       {text ?? '–'}
     </td>
   ));

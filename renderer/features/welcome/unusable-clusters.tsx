@@ -7,20 +7,26 @@ import { welcome } from '../../locales/welcome.ts';
 import { ForgetCell, useForget } from './forget-cluster.tsx';
 
 /** Known workspaces that cannot be shown any more, and why: the medium was removed, or the directory was moved or damaged. */
-export function UnusableClusters({ list, changed }: { readonly list: readonly UnusableCluster[]; readonly changed: () => void }) {
-  const words = useWords(welcome);
+export function UnusableClusters({
+  list,
+  changed: onChanged,
+}: {
+  readonly list: readonly UnusableCluster[];
+  readonly changed: () => void;
+}) {
+  const messages = useWords(welcome);
   const language = useLanguage();
-  const [forget, problems] = useForget(changed);
+  const [forget, problems] = useForget(onChanged);
   if (list.length === 0) return null;
   return (
-    <Panel title={words.unusable} flush>
+    <Panel title={messages.unusable} flush>
       <table className="plain clusters">
         <thead>
           <tr>
-            <th>{words.folder}</th>
-            <th>{words.why}</th>
+            <th>{messages.folder}</th>
+            <th>{messages.why}</th>
             <th>
-              <span className="unseen">{words.forget}</span>
+              <span className="unseen">{messages.forget}</span>
             </th>
           </tr>
         </thead>

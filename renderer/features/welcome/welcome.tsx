@@ -17,59 +17,59 @@ const refreshMs = 5000;
 export function Welcome() {
   const route = useRoute();
   const bundle = route.page === 'welcome' ? route.bundle : undefined;
-  const words = useWords(welcome);
-  const [known, again] = useCall('clusters', (engine, signal) => engine['clusters.list']({}, signal));
+  const messages = useWords(welcome);
+  const [listing, refetch] = useCall('clusters', (engine, signal) => engine['clusters.list']({}, signal));
   const [info] = useCall('info', (engine, signal) => engine['application.info']({}, signal));
-  const clusters = known.state === 'answered' ? { ...known, answer: known.answer.clusters } : known;
+  const clusters = listing.state === 'answered' ? { ...listing, answer: listing.answer.clusters } : listing;
   const unfinished = clusters.state === 'answered' ? clusters.answer.filter(isUnfinished) : [];
-  const goesOn = unfinished.some(({ stage }) => stage === 'running');
+  const isAnyRunning = unfinished.some(({ stage }) => stage === 'running');
   useEffect(() => {
-    if (!goesOn) return undefined;
-    const timer = setInterval(again, refreshMs);
+    if (!isAnyRunning) return undefined;
+    const timer = setInterval(refetch, refreshMs);
     return () => clearInterval(timer);
-  }, [goesOn, again]);
-  const others: readonly (readonly [PageName, string, string])[] = [
-    ['open', words.open, words.openLead],
-    ['survey', words.survey, words.surveyLead],
-    ['make-package', words.makePackage, words.makePackageLead],
-    ['handbook', words.handbook, words.handbookLead],
-    ['troubleshooting', words.troubleshooting, words.troubleshootingLead],
+  }, [isAnyRunning, refetch]);
+  const otherPages: readonly (readonly [PageName, string, string])[] = [
+    ['open', messages.open, messages.openLead],
+    ['survey', messages.survey, messages.surveyLead],
+    ['make-package', messages.buildBundle, messages.buildBundleLead],
+    ['handbook', messages.handbook, messages.handbookLead],
+    ['troubleshooting', messages.troubleshooting, messages.troubleshootingLead],
   ];
   return (
-    <Screen title={words.title} lead={words.lead}>
+    <Screen title={messages.title} lead={messages.lead}>
       <UnfinishedClusters clusters={unfinished} />
       <div className="choices">
         <NewCluster
-          title={words.deploy}
-          lead={bundle === undefined ? words.deployLead : words.deployWith(bundle.replace(/^.*[/\\]/, ''))}
-          label={words.deployName}
-          begin={words.deployDo}
+          title={messages.deploy}
+          lead={bundle === undefined ? messages.deployLead : messages.deployWith(bundle.replace(/^.*[/\\]/, ''))}
+          label={messages.deployName}
+          begin={messages.deployDo}
           first="package"
           bundle={bundle}
           taken={clusters.state === 'answered' ? clusters.answer.map(({ name }) => name) : []}
           isNext={unfinished.length === 0}
         />
         <section className="panel choice practise" aria-labelledby="practise">
-          <h2 id="practise">{words.practise}</h2>
-          <p className="quiet">{words.practiseLead}</p>
+          <h2 id="practise">{messages.practise}</h2>
+          <p className="quiet">{messages.practiseLead}</p>
           <Button variant="default" component="a" href={hashOf({ page: 'practice' })}>
-            {words.practiseDo}
+            {messages.practiseDo}
           </Button>
         </section>
       </div>
-      <nav className="others" aria-label={words.more}>
-        {others.map(([page, name, lead]) => (
+      <nav className="others" aria-label={messages.more}>
+        {otherPages.map(([page, name, lead]) => (
           <a key={page} href={hashOf({ page })}>
             <strong>{name}</strong>
             <span className="quiet">{lead}</span>
           </a>
         ))}
       </nav>
-      <RecentClusters clusters={clusters} again={again} />
-      {known.state === 'answered' && <UnusableClusters list={known.answer.unusable} changed={again} />}
+      <RecentClusters clusters={clusters} again={refetch} />
+      {listing.state === 'answered' && <UnusableClusters list={listing.answer.unusable} changed={refetch} />}
       {info.state === 'answered' && (
         <small className="quiet">
-          {words.about(info.answer.version)} <code>{info.answer.home}</code>
+          {messages.about(info.answer.version)} <code>{info.answer.home}</code>
         </small>
       )}
     </Screen>
