@@ -23,77 +23,82 @@ const statusWith = (change: Record<string, Partial<HostView>> = {}, more: Partia
   }),
   ...more,
 });
-const advised = (status: ClusterStatus) => adviceFor(status).map(({ kind, nodes }) => [kind, ...nodes].join(' '));
+const adviceLines = (status: ClusterStatus) => adviceFor(status).map(({ kind, nodes }) => [kind, ...nodes].join(' '));
 const stopped = Object.fromEntries(['m1', 'm2', 'm3'].map((host) => [host, { etcd: undefined, api: undefined }]));
 
 const finding = (host: string, found: Problem, more: Partial<HealthFinding> = {}): HealthFinding => ({
   ...{ question: 'works', severity: 'critical', problem: { ...found, host } },
   ...more,
 });
-const having = (...findings: HealthFinding[]): Pick<ClusterStatus, 'health'> => ({
+const withFindings = (...findings: HealthFinding[]): Pick<ClusterStatus, 'health'> => ({
   health: { verdict: 'failing', works: 'no', masters: [], tolerates: 0, reboots: [], findings },
 });
-const unreached = { ...bare, reached: false };
+const unreachable = { ...bare, reached: false };
 
-test('a healthy cluster with a recent backup needs nothing', () => {
-  expect(advised(statusWith())).toEqual([]);
+test('advises nothing for a healthy cluster with a recent backup', () => {
+  expect(adviceLines(statusWith())).toEqual([]);
 });
 
-test('a lost master is to be replaced, before a backup that is due', () => {
+test('advises replacing a lost master before an overdue backup', () => {
   const { api = expect.unreachable() } = observedOf(spec).hosts[0] ?? {};
   const nodes = api.kind === 'answers' ? api.nodes.map((node) => ({ ...node, ready: node.name !== 'm2' })) : [];
   const withoutM2 = { api: { ...api, nodes } };
-  const off = { ...bare, reached: false };
-  expect(advised(statusWith({ m2: off, m1: withoutM2, m3: withoutM2 }, { backups: [] }))).toEqual(['replace m2', 'back-up']);
+  const poweredOff = { ...bare, reached: false };
+  expect(adviceLines(statusWith({ m2: poweredOff, m1: withoutM2, m3: withoutM2 }, { backups: [] }))).toEqual([
+    'replace m2',
+    'back-up',
+  ]);
 });
 
-test('a master that is Ready, and that only Barque cannot reach, is not', () => {
-  expect(advised(statusWith({ m2: { ...bare, reached: false } }))).toEqual(['inspect m2']);
+test('advises inspecting, not replacing, a Ready master that is unreachable over SSH', () => {
+  expect(adviceLines(statusWith({ m2: { ...bare, reached: false } }))).toEqual(['inspect m2']);
 });
 
 test.each([
   problem('health.login-refused', { reason: 'login' }),
   problem('health.login-refused', { reason: 'host-key' }),
   problem('health.host-unreachable', { node: 'ready' }),
-])('a host that may be working is not to be replaced: $code $params', (why) => {
-  expect(advised(statusWith({ w1: unreached }, having(finding('w1', why, { severity: 'unknown' }))))).toEqual(['inspect w1']);
+])('does not advise replacing a host that may be working: $code $params', (cause) => {
+  expect(adviceLines(statusWith({ w1: unreachable }, withFindings(finding('w1', cause, { severity: 'unknown' }))))).toEqual([
+    'inspect w1',
+  ]);
 });
 
-test('masters that only refuse the login are not to be switched on', () => {
+test('does not advise starting the cluster if the masters only refuse the SSH login', () => {
   const masters = ['m1', 'm2', 'm3'];
   const refused = masters.map((host) =>
     finding(host, problem('health.login-refused', { reason: 'login' }), { severity: 'unknown' }),
   );
-  expect(advised(statusWith(Object.fromEntries(masters.map((host) => [host, unreached])), having(...refused)))).toEqual([
-    'inspect m1 m2 m3',
-  ]);
+  expect(
+    adviceLines(statusWith(Object.fromEntries(masters.map((host) => [host, unreachable])), withFindings(...refused))),
+  ).toEqual(['inspect m1 m2 m3']);
 });
 
-test('a manual edit offers a repair, after what is urgent', () => {
-  const found = having(
+test('advises repairing a manual edit after the urgent actions', () => {
+  const found = withFindings(
     finding('m2', problem('health.host-unreachable', { node: 'other' })),
     finding('m1', problem('drift.file-edited', { path: '/etc/x' }), { severity: 'advice', repair: 'discard-edits' }),
   );
-  expect(advised(statusWith({ m2: unreached }, found))).toEqual(['replace m2', 'repair']);
+  expect(adviceLines(statusWith({ m2: unreachable }, found))).toEqual(['replace m2', 'repair']);
 });
 
-test('a repair comes first, also without an API; the master that the cluster depends on is not at fault', () => {
-  const found = having(
+test('advises a repair first, even with the API down, and does not blame a master for being a single point of failure', () => {
+  const found = withFindings(
     finding('m2', problem('health.dns-scaled-down', {}), { repair: 'automatic' }),
     finding('m1', problem('health.single-point', { lacks: ['dns'] }), { severity: 'warning' }),
     finding('w1', problem('health.disk-low', { path: '/', free: 0, size: 1 })),
   );
-  expect(advised(statusWith({}, found))).toEqual(['repair', 'inspect w1']);
-  expect(advised(statusWith(stopped, found))[0]).toBe('repair');
+  expect(adviceLines(statusWith({}, found))).toEqual(['repair', 'inspect w1']);
+  expect(adviceLines(statusWith(stopped, found))[0]).toBe('repair');
 });
 
-test('a cluster that Barque shut down is no outage, and only needs a start', () => {
+test('advises only a start after a planned shutdown, and reports no outage', () => {
   const status = statusWith(stopped, { condition: { kind: 'shut-down', at }, backups: [] });
-  expect([meaningOf(status), advised(status)]).toEqual(['shut-down', ['start']]);
+  expect([meaningOf(status), adviceLines(status)]).toEqual(['shut-down', ['start']]);
   expect(meaningOf(statusWith(stopped))).toBe('silent');
 });
 
-test('an outage is not hidden by an unfinished replacement', () => {
+test('reports an outage even while a node replacement is unfinished', () => {
   const condition = { kind: 'replacement-unfinished' as const, nodes: ['m4'] };
   expect(meaningOf(statusWith({}, { condition }))).toBe('replacement-unfinished');
   expect(meaningOf(statusWith(stopped, { condition }))).toBe('silent');
@@ -102,19 +107,19 @@ test('an outage is not hidden by an unfinished replacement', () => {
 test.each([
   [29, ['renew']],
   [31, []],
-])('a certificate that expires in %i days: %j', (days, advice) => {
+])('for a certificate that expires in %i days, advises %j', (days, advice) => {
   const expires = { certificate: 'admin', from: '', until: new Date(at + days * day).toISOString() };
-  expect(advised(statusWith({}, { expires }))).toEqual(advice);
+  expect(adviceLines(statusWith({}, { expires }))).toEqual(advice);
 });
 
-test('a cordoned node is to be uncordoned, unless a paused upgrade will do that', () => {
+test('advises uncordoning a cordoned node, unless a paused upgrade will do that', () => {
   const nodes = statusWith().nodes?.map((node) => (node.name === 'w1' ? { ...node, cordoned: true as const } : node));
-  expect(advised(statusWith({}, { nodes }))).toEqual(['uncordon w1']);
+  expect(adviceLines(statusWith({}, { nodes }))).toEqual(['uncordon w1']);
   const condition = { kind: 'upgrade-paused' as const, bundle: '/b', services: [] };
-  expect(advised(statusWith({}, { nodes, condition }))).toEqual(['resume-upgrade']);
+  expect(adviceLines(statusWith({}, { nodes, condition }))).toEqual(['resume-upgrade']);
 });
 
-test('a version past its upstream support is to be upgraded', () => {
+test('advises upgrading a version whose upstream support has ended', () => {
   const later = Date.parse('2028-01-01T00:00:00Z');
-  expect(advised(statusWith({}, { at: later, backups: [{ name: 'b', at: later, former: false }] }))).toEqual(['upgrade']);
+  expect(adviceLines(statusWith({}, { at: later, backups: [{ name: 'b', at: later, former: false }] }))).toEqual(['upgrade']);
 });

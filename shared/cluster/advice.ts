@@ -1,7 +1,7 @@
 import { faultsIn, type HealthFinding } from './health-report.ts';
 import { backedUpIn, type ClusterStatus, etcdWarnings, isWorking, meaningOf, supportOf } from './status.ts';
 
-/** An action that a cluster needs. The findings of its health check say why. */
+/** A recommended action. The health check's findings give the reason. */
 export interface Advice {
   readonly kind:
     | 'start'
@@ -15,17 +15,17 @@ export interface Advice {
     | 'uncordon'
     | 'back-up'
     | 'upgrade';
-  /** The nodes that it is about, by their names in the spec. */
+  /** The affected nodes, by their names in the spec. */
   readonly nodes: readonly string[];
 }
 
 const day = 86_400_000;
-/** How long before their expiry certificates are renewed, and how old the latest backup may be, in days. */
+/** Thresholds in days: time left until a certificate expires, and age of the latest backup. */
 export const adviceDays = { renew: 30, backUp: 7 } as const;
-/** With less than this part of a disk free, the kubelet evicts pods. */
+/** The kubelet evicts pods when less than this fraction of a disk is free. */
 export const littleSpace = 0.1;
 
-/** The hosts that are gone or were reinstalled. One that only refuses the login, or whose node is Ready, is not among them. */
+/** The hosts that are down or were reinstalled. Excludes hosts that only refuse the login, or whose node is Ready. */
 export const lostHosts = ({ health }: Pick<ClusterStatus, 'health'>): ReadonlySet<string> =>
   new Set(
     health?.findings.flatMap(({ problem: { code, params, host = '' } }) =>
@@ -33,61 +33,65 @@ export const lostHosts = ({ health }: Pick<ClusterStatus, 'health'>): ReadonlySe
     ),
   );
 
-/** The findings but advice that each host has itself. A master that the cluster depends on is not at fault. */
+/** Groups findings by host, without advice. Being a single point of failure is not the master's own fault. */
 export function faultsByHost({ health }: Pick<ClusterStatus, 'health'>): ReadonlyMap<string, readonly HealthFinding[]> {
-  const found = new Map<string, HealthFinding[]>();
+  const byHost = new Map<string, HealthFinding[]>();
   for (const finding of health ? faultsIn(health) : []) {
     const { host, code } = finding.problem;
-    if (host !== undefined && code !== 'health.single-point') found.set(host, [...(found.get(host) ?? []), finding]);
+    if (host !== undefined && code !== 'health.single-point') byHost.set(host, [...(byHost.get(host) ?? []), finding]);
   }
-  return found;
+  return byHost;
 }
 
-/** What needs doing, the most urgent first. Pure. */
+/** The recommended actions, most urgent first. Pure. */
 export function adviceFor(status: ClusterStatus): Advice[] {
   const { at, state, condition, hosts, nodes = [], expires, scheduled } = status;
   const meaning = meaningOf(status);
   if (meaning === 'shut-down') return [{ kind: 'start', nodes: [] }];
-  const works = isWorking(state);
+  const isUp = isWorking(state);
   const lost = lostHosts(status);
   const faults = faultsByHost(status);
   const { findings = [] } = status.health ?? {};
   const isRepairable = ({ repair, severity }: HealthFinding): boolean => repair !== undefined && severity !== 'advice';
   const isRepairUrgent = findings.some(isRepairable);
-  // the other findings of a host mostly follow from one that a repair resolves
-  const byHand = hosts.filter(({ name }) => !lost.has(name) && faults.get(name)?.some(isRepairable) === false);
-  // hosts that answer and only refuse the login may be running well
+  // a host's other findings are usually caused by its repairable one
+  const needInspection = hosts.filter(({ name }) => !lost.has(name) && faults.get(name)?.some(isRepairable) === false);
+  // hosts that only refuse the login may be healthy
   const isOnlyRefused =
     findings.some(({ problem }) => problem.code === 'health.login-refused') &&
     !findings.some(({ severity }) => severity === 'critical');
   const cordoned = new Set(nodes.filter((node) => node.cordoned).map(({ name }) => name));
-  const backedUp = Math.max(backedUpIn(status) ?? 0, scheduled?.latest?.at ?? 0);
+  const lastBackupAt = Math.max(backedUpIn(status) ?? 0, scheduled?.latest?.at ?? 0);
   const expiresSoon = expires !== undefined && Date.parse(expires.until) - at < adviceDays.renew * day;
-  const when = (holds: boolean, kind: Advice['kind']): Advice[] => (holds ? [{ kind, nodes: [] }] : []);
-  const on = (names: readonly string[], kind: Advice['kind']): Advice[] => (names.length > 0 ? [{ kind, nodes: names }] : []);
+  const adviseIf = (applies: boolean, kind: Advice['kind']): Advice[] => (applies ? [{ kind, nodes: [] }] : []);
+  const adviseForNodes = (names: readonly string[], kind: Advice['kind']): Advice[] =>
+    names.length > 0 ? [{ kind, nodes: names }] : [];
   const isUpgrading = condition?.kind === 'upgrade-paused';
   const joining = condition?.kind === 'replacement-unfinished' ? condition.nodes : [];
   return [
-    ...when(meaning === 'locked-out', 'renew'),
-    ...when(
+    ...adviseIf(meaning === 'locked-out', 'renew'),
+    ...adviseIf(
       etcdWarnings(status).some(({ code }) => code !== 'etcd.corrupt'),
       'defragment',
     ),
-    ...on(joining, 'finish-replacement'),
-    ...when(isUpgrading, 'resume-upgrade'),
-    ...when(isRepairUrgent, 'repair'),
-    ...when(meaning === 'silent' && !isUpgrading && !isOnlyRefused, 'start'),
+    ...adviseForNodes(joining, 'finish-replacement'),
+    ...adviseIf(isUpgrading, 'resume-upgrade'),
+    ...adviseIf(isRepairUrgent, 'repair'),
+    ...adviseIf(meaning === 'silent' && !isUpgrading && !isOnlyRefused, 'start'),
     // without the API a host that is off cannot be replaced
-    ...on(works ? hosts.map(({ name }) => name).filter((name) => lost.has(name)) : [], 'replace'),
-    ...on(
-      byHand.map(({ name }) => name).filter((name) => !joining.includes(name)),
+    ...adviseForNodes(isUp ? hosts.map(({ name }) => name).filter((name) => lost.has(name)) : [], 'replace'),
+    ...adviseForNodes(
+      needInspection.map(({ name }) => name).filter((name) => !joining.includes(name)),
       'inspect',
     ),
-    ...when(!isRepairUrgent && findings.some(({ repair }) => repair !== undefined), 'repair'),
-    ...when(works && expiresSoon, 'renew'),
-    // an upgrade uncordons its own
-    ...on(isUpgrading ? [] : hosts.filter(({ hostname = '' }) => cordoned.has(hostname)).map(({ name }) => name), 'uncordon'),
-    ...when(works && (scheduled?.overdue === true || at - backedUp > adviceDays.backUp * day), 'back-up'),
-    ...when(works && !isUpgrading && supportOf(status)?.hasEnded === true, 'upgrade'),
+    ...adviseIf(!isRepairUrgent && findings.some(({ repair }) => repair !== undefined), 'repair'),
+    ...adviseIf(isUp && expiresSoon, 'renew'),
+    // an upgrade uncordons the nodes that it cordoned
+    ...adviseForNodes(
+      isUpgrading ? [] : hosts.filter(({ hostname = '' }) => cordoned.has(hostname)).map(({ name }) => name),
+      'uncordon',
+    ),
+    ...adviseIf(isUp && (scheduled?.overdue === true || at - lastBackupAt > adviceDays.backUp * day), 'back-up'),
+    ...adviseIf(isUp && !isUpgrading && supportOf(status)?.hasEnded === true, 'upgrade'),
   ];
 }

@@ -13,8 +13,8 @@ const status =
 const members =
   '{"header":{"cluster_id":17237436991929493444,"member_id":9372538179322589801,"raft_term":2},"members":[{"ID":10501334649042878790,"name":"m2","peerURLs":["https://10.0.0.12:2380"],"clientURLs":["https://10.0.0.12:2379"]},{"ID":9372538179322589801,"name":"m1","peerURLs":["https://10.0.0.11:2380"],"clientURLs":["https://10.0.0.11:2379"]},{"ID":77,"peerURLs":["https://10.0.0.13:2380"],"isLearner":true}]}';
 
-describe('an etcd member', () => {
-  test('is parsed without rounding 64-bit numbers', () => {
+describe('parsing the status of an etcd member', () => {
+  test('does not round 64-bit numbers', () => {
     expect(etcdViewOf(status, members)).toMatchObject({
       id: '8211f1d0f64f3269',
       revision: '9007199254740993',
@@ -30,13 +30,13 @@ describe('an etcd member', () => {
     ]);
   });
 
-  test('without a quorum has no leader and no list of members', () => {
-    const alone = status.replace('"leader":9372538179322589801,', '');
-    expect(etcdViewOf(alone, 'Error: context deadline exceeded')).toMatchObject({ hasLeader: false, leads: false });
-    expect(etcdViewOf(alone, '')).not.toHaveProperty('members');
+  test('reports no leader and no member list without a quorum', () => {
+    const withoutLeader = status.replace('"leader":9372538179322589801,', '');
+    expect(etcdViewOf(withoutLeader, 'Error: context deadline exceeded')).toMatchObject({ hasLeader: false, leads: false });
+    expect(etcdViewOf(withoutLeader, '')).not.toHaveProperty('members');
   });
 
-  test('under NOSPACE answers, with the alarm and its sizes', () => {
+  test('reports the NOSPACE alarm and the database sizes', () => {
     const full = { hasLeader: true, alarms: ['NOSPACE'], dbSize: 925696, dbSizeInUse: 618496 };
     expect(etcdViewOf(nospace.status['3.7.0'], members)).toMatchObject({ ...full, quota: 2 ** 20 });
     expect(etcdViewOf(nospace.status['3.5.12'], members)).toMatchObject(full);
@@ -44,13 +44,13 @@ describe('an etcd member', () => {
     expect(etcdViewOf(nospace.status['3.7.0'].replace('1048576', '8589934592'), members)?.quota).toBe(2 ** 33);
   });
 
-  test('that does not answer gives undefined', () => {
+  test('returns undefined if the member does not answer', () => {
     for (const answer of ['', 'Error: deadline', '[]', '[{}]', '{"members":[]}'])
       expect(etcdViewOf(answer, members)).toBeUndefined();
   });
 });
 
-describe('an API server', () => {
+describe('parsing the response of an API server', () => {
   const rows = [
     'Namespace\tdefault\tu0\t\t\t',
     'Namespace\tkube-system\tu1\t\t\t',
@@ -58,7 +58,7 @@ describe('an API server', () => {
     'Node\tw1\tn2\tUnknown\t10.1.0.2\tv1.34.4',
   ].join('\n');
 
-  test('reports which cluster it belongs to, and the nodes', () => {
+  test('returns the UID of kube-system and the nodes', () => {
     expect(apiViewOf({ status: 0, output: rows, errors: '' })).toEqual({
       kind: 'answers',
       uid: 'u1',
@@ -78,16 +78,16 @@ describe('an API server', () => {
     ['The connection to the server 10.0.0.11:6443 was refused - did you specify the right host or port?', 'silent'],
     ['error: stat /etc/kubernetes/admin.conf: no such file or directory', 'silent'],
     ['', 'silent'],
-  ])('that says "%s" %s', (errors, kind) => {
+  ])('classifies the error "%s" as %s', (errors, kind) => {
     expect(apiViewOf({ status: 1, output: '', errors }).kind).toBe(kind);
   });
 
-  test('without the namespace kube-system does not count as an answer', () => {
+  test('treats a response without the kube-system namespace as no response', () => {
     expect(apiViewOf({ status: 0, output: 'Node\tm1\tn1\tTrue\t10.0.0.11\tv1', errors: '' }).kind).toBe('silent');
   });
 });
 
-test('text from hosts is bounded and printable', () => {
+test('turns arbitrary host output into bounded, printable text', () => {
   const pieces = [
     'Node\t',
     'Namespace\tkube-system\t',

@@ -8,46 +8,49 @@ import { endpointHostsKey } from '../spec/endpoint-hosts.ts';
 export type Followed = SettingPath;
 
 /**
- * What happens to a setting that is changed when the cluster may already have data: an apply changes it as the setting that is named, a
- * node gets another value only when it joins (`rejoin`), or as `Later` says.
+ * How a change to a setting is handled once the cluster may have data: it is applied through the named setting, takes effect only
+ * when the node joins again (`rejoin`), or follows the rule in `Later`.
  */
 export type Changeable = Followed | 'rejoin' | Extract<Later, 'operators-own' | 'not-yet' | 'never'>;
 
-/** What the entries of a schema say about later changes, by path. */
-const rulesOf = (schema: z.ZodType): ReadonlyMap<string, Later> =>
+/** The mutability rules declared in a schema, by path. */
+const collectRules = (schema: z.ZodType): ReadonlyMap<string, Later> =>
   new Map(
     settingsOf(schema).flatMap(({ path, later, laterInside = {} }) => [
       ...(later === undefined ? [] : [[path, later] as const]),
       ...Object.entries(laterInside).map(([key, inside]) => [`${path}.${key}`, inside] as const),
     ]),
   );
-const [clusterRules, nodeRules] = [rulesOf(clusterSpec), rulesOf(nodeSpec)];
-const ruleOf = (path: string): Later | undefined => clusterRules.get(path) ?? nodeRules.get(path);
+const [clusterRules, nodeRules] = [collectRules(clusterSpec), collectRules(nodeSpec)];
+const findRule = (path: string): Later | undefined => clusterRules.get(path) ?? nodeRules.get(path);
 
 export function isFollowed(path: string): path is Followed {
-  const later = ruleOf(path);
+  const later = findRule(path);
   return later === 'reconfigure' || later === 'deploy' || later === 'api';
 }
 
 /** All settings that an apply can change, in the order of the schema. */
 export const followed: readonly Followed[] = [...clusterRules.keys(), ...nodeRules.keys()].filter(isFollowed);
 
-/** Whether the steps of a deployment apply it, so that it can also be changed while the cluster is not finished. */
-export const isDeployed = (setting: Followed): boolean => ruleOf(setting) === 'deploy';
+/** Whether the regular deployment steps apply a setting, so that it can also be changed while the cluster is unfinished. */
+export const isDeployed = (setting: Followed): boolean => findRule(setting) === 'deploy';
 
-/** Whether the nodes must be online for it. With all endpoint hosts lost no worker is Ready, until there are new ones. */
-export const needsNodes = (setting: Followed): boolean => ruleOf(setting) !== 'api' && setting !== endpointHostsKey;
+/**
+ * Whether changing a setting needs all nodes online. Endpoint hosts are exempt: if all are lost, no worker is Ready until they
+ * are replaced.
+ */
+export const needsNodes = (setting: Followed): boolean => findRule(setting) !== 'api' && setting !== endpointHostsKey;
 
-/** The rule with the longest matching path counts. Without one a change is refused. */
+/** Finds the rule with the longest matching path. A change without a rule is refused. */
 export function changeableOf({ path, node }: Pick<Difference, 'path' | 'node'>): Changeable {
   const keys = (node === undefined ? path : path.slice(`nodes.${node}.`.length)).split('.');
   for (let length = keys.length; length > 0; length--) {
-    const start = keys.slice(0, length).join('.');
-    const later = (node === undefined ? clusterRules : nodeRules).get(start);
+    const prefix = keys.slice(0, length).join('.');
+    const later = (node === undefined ? clusterRules : nodeRules).get(prefix);
     if (later === undefined) continue;
     if (later === 'operators-own' || later === 'not-yet' || later === 'never') return later;
-    const applied = typeof later === 'object' ? later.with : start;
-    if (!isFollowed(applied)) throw new Error(`${start} is applied with ${applied}, which no apply changes`);
+    const applied = typeof later === 'object' ? later.with : prefix;
+    if (!isFollowed(applied)) throw new Error(`${prefix} is applied with ${applied}, which no apply changes`);
     return applied;
   }
   return node === undefined ? 'not-yet' : 'rejoin';

@@ -13,22 +13,22 @@ import { differencesOf } from './spec-differences.ts';
 import { stateOf } from './state.ts';
 
 const spec = specOf();
-const standing = recordFor(spec);
+const runningRecord = recordFor(spec);
 const names = spec.nodes.map(({ name }) => name);
 
 function changes(
   wanted: ClusterSpec,
   {
-    record = standing,
-    seen = {},
+    record = runningRecord,
+    views = {},
     etcdVersion,
-  }: { record?: ClusterRecord; seen?: Record<string, Partial<HostView>>; etcdVersion?: string } = {},
+  }: { record?: ClusterRecord; views?: Record<string, Partial<HostView>>; etcdVersion?: string } = {},
 ): Changes {
-  const observed = observedOf(spec, seen);
+  const observed = observedOf(spec, views);
   return changesBetween({ spec: wanted, record, state: stateOf(clusterUid, record, observed), observed, etcdVersion });
 }
-const codes = (of: Changes) =>
-  of.refused.map(({ code, params, host }) => [code, params['path'] ?? params['node'] ?? host ?? ''].join(' ').trim());
+const codes = (result: Changes) =>
+  result.refused.map(({ code, params, host }) => [code, params['path'] ?? params['node'] ?? host ?? ''].join(' ').trim());
 const withNode = (name: string, change: Partial<NodeSpec>): ClusterSpec => ({
   ...spec,
   nodes: spec.nodes.map((node) => (node.name === name ? { ...node, ...change } : node)),
@@ -42,18 +42,18 @@ const worker: NodeSpec = {
   labels: {},
   taints: [],
 };
-const nothing = followOf();
+const emptyScope = followOf();
 
-describe('applying again to a finished cluster', () => {
-  test('without a change does nothing', () => {
-    expect(changes(spec)).toEqual({ scope: nothing, refused: [] });
+describe('applying a spec to a running cluster', () => {
+  test('does nothing if the spec is unchanged', () => {
+    expect(changes(spec)).toEqual({ scope: emptyScope, refused: [] });
   });
 
-  test('with rows in another order does nothing', () => {
-    expect(changes({ ...spec, nodes: spec.nodes.toReversed() })).toEqual({ scope: nothing, refused: [] });
+  test('does nothing if only the order of nodes changed', () => {
+    expect(changes({ ...spec, nodes: spec.nodes.toReversed() })).toEqual({ scope: emptyScope, refused: [] });
   });
 
-  test('with the same value set in another place does nothing', () => {
+  test('refuses nothing if the same value moves from the cluster to the nodes', () => {
     const own = { etcd: '/var/lib/etcd', kubelet: '/var/lib/kubelet' };
     expect(
       changes({ ...spec, nodes: spec.nodes.map((node) => ({ ...node, storage: own, hostname: node.name })) }).refused,
@@ -62,209 +62,215 @@ describe('applying again to a finished cluster', () => {
 
   test.each<[string, ClusterSpec, string[]]>([
     [
-      'etcd’s directory',
+      'changing etcd’s data directory',
       { ...spec, storage: { etcd: '/data/etcd' } },
       names.map((n) => `spec.cannot-change nodes.${n}.storage.etcd`),
     ],
     [
-      'the root directory of containerd',
+      'changing containerd’s root directory',
       { ...spec, merge: { ...spec.merge, containerd: { root: '/data/containerd' } } },
       ['spec.cannot-change merge.containerd.root'],
     ],
     [
-      'the DNS of kubeadm',
+      'changing kubeadm’s DNS settings',
       { ...spec, merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, cluster: { dns: { disabled: true } } } } },
       ['spec.cannot-change merge.kubeadm.cluster.dns.disabled'],
     ],
-    ['a host name', withNode('m1', { hostname: 'db-1' }), ['spec.cannot-change nodes.m1.hostname']],
-    ['a worker that is gone', { ...spec, nodes: spec.nodes.slice(0, 3) }, ['cluster.row-removed w1']],
-    ['a master that is gone', { ...spec, nodes: spec.nodes.slice(1) }, ['cluster.row-removed m1']],
-    ['a row by another name', withNode('w1', { name: 'x1' }), ['cluster.row-removed w1']],
-  ])('with %s is refused, naming the setting', (_, wanted, refused) => {
+    ['changing a host name', withNode('m1', { hostname: 'db-1' }), ['spec.cannot-change nodes.m1.hostname']],
+    ['deleting a worker from the spec', { ...spec, nodes: spec.nodes.slice(0, 3) }, ['cluster.row-removed w1']],
+    ['deleting a master from the spec', { ...spec, nodes: spec.nodes.slice(1) }, ['cluster.row-removed m1']],
+    ['renaming a node in the spec', withNode('w1', { name: 'x1' }), ['cluster.row-removed w1']],
+  ])('refuses %s, and names the setting or node', (_, wanted, refused) => {
     expect(codes(changes(wanted))).toEqual(refused);
   });
 
-  test('after a run that skipped a step tries that step again', () => {
-    expect(changes(spec, { record: { ...standing, left: ['helm/m1'] } }).scope).toMatchObject({ left: new Set(['helm/m1']) });
+  test('retries a step that the previous run skipped', () => {
+    expect(changes(spec, { record: { ...runningRecord, left: ['helm/m1'] } }).scope).toMatchObject({
+      left: new Set(['helm/m1']),
+    });
   });
 
-  test('with a new worker lets it join', () => {
+  test('joins a new worker', () => {
     expect(changes({ ...spec, nodes: [worker, ...spec.nodes] })).toEqual({
-      scope: { ...nothing, joining: new Set(['w2']) },
+      scope: { ...emptyScope, joining: new Set(['w2']) },
       refused: [],
     });
   });
 
-  describe('with another master', () => {
+  describe('with a new master', () => {
     const wanted: ClusterSpec = { ...spec, nodes: [...spec.nodes, { ...worker, roles: ['master'] }] };
-    /** A run in which it was to join was cut off. */
-    const cutOff = (role: 'master' | 'worker'): ClusterRecord => {
+    /** The record after a run that was interrupted while joining the new node. */
+    const interruptedJoin = (role: 'master' | 'worker'): ClusterRecord => {
       const { nodes } = recordFor({ ...spec, nodes: [...spec.nodes, { ...worker, roles: [role] }] });
-      return { ...standing, nodes: nodes.map((node) => ({ ...node, joined: node.name !== 'w2' })) };
+      return { ...runningRecord, nodes: nodes.map((node) => ({ ...node, joined: node.name !== 'w2' })) };
     };
 
-    test('that one joins, and goes on where its member of etcd runs already', () => {
-      expect(changes(wanted)).toEqual({ scope: { ...nothing, joining: new Set(['w2']) }, refused: [] });
+    test('joins it, and resumes the join if its etcd member already runs', () => {
+      expect(changes(wanted)).toEqual({ scope: { ...emptyScope, joining: new Set(['w2']) }, refused: [] });
       const observed = observedOf(wanted, {
         w2: { ...bare, mark: clusterUid, etcd: { ...memberOf('w2', []), learner: true, members: undefined } },
       });
-      const record = cutOff('master');
+      const record = interruptedJoin('master');
       const state = stateOf(clusterUid, record, observed);
       expect([state, changesBetween({ spec: wanted, record, state, observed })]).toEqual([
         { kind: 'standing' },
-        { scope: { ...nothing, joining: new Set(['w2']), started: new Set(['w2']) }, refused: [] },
+        { scope: { ...emptyScope, joining: new Set(['w2']), started: new Set(['w2']) }, refused: [] },
       ]);
     });
 
-    test('nobody joins while somebody is unreachable, whoever it is', () => {
-      expect(codes(changes(wanted, { seen: { w1: { ...bare, reached: false } } }))).toEqual(['cluster.master-waits']);
-      expect(changes(wanted, { seen: { m2: { ...bare, reached: false } } }).refused[0]?.params).toEqual({
+    test('refuses the join while any node is unreachable', () => {
+      expect(codes(changes(wanted, { views: { w1: { ...bare, reached: false } } }))).toEqual(['cluster.master-waits']);
+      expect(changes(wanted, { views: { m2: { ...bare, reached: false } } }).refused[0]?.params).toEqual({
         nodes: ['w2'],
         away: ['m2 unreached'],
       });
     });
 
-    test('whose member votes already is gone on with, whoever is unreachable', () => {
-      const seen = { w2: { ...bare, mark: clusterUid, etcd: memberOf('w2', []) }, m3: { ...bare, reached: false } };
-      const observed = observedOf(wanted, seen);
+    test('resumes the join despite unreachable nodes if its etcd member already votes', () => {
+      const views = { w2: { ...bare, mark: clusterUid, etcd: memberOf('w2', []) }, m3: { ...bare, reached: false } };
+      const observed = observedOf(wanted, views);
       const known = observed.hosts.map((host) => (host.etcd ? { ...host, etcd: { ...host.etcd, members: undefined } } : host));
-      const record = cutOff('master');
+      const record = interruptedJoin('master');
       const state = stateOf(clusterUid, record, { ...observed, hosts: known });
       expect(state.kind).toBe('degraded');
       expect(changesBetween({ spec: wanted, record, state, observed }).refused).toEqual([]);
     });
 
-    test('that was to be a worker before, or the other way round: not where it has begun to join', () => {
-      expect(codes(changes(wanted, { record: cutOff('worker') }))).toEqual([]);
+    test('allows turning an unjoined worker into a master, but not a half-joined master into a worker', () => {
+      expect(codes(changes(wanted, { record: interruptedJoin('worker') }))).toEqual([]);
       const asWorker = { ...spec, nodes: [...spec.nodes, worker] };
-      expect(codes(changes(asWorker, { record: cutOff('master') }))).toEqual(['spec.cannot-change nodes.w2.roles']);
+      expect(codes(changes(asWorker, { record: interruptedJoin('master') }))).toEqual(['spec.cannot-change nodes.w2.roles']);
     });
 
-    test('is refused until the cluster is finished', () => {
-      const seen = Object.fromEntries(names.map((name) => [name, { completed: false }]));
-      expect(codes(changes(wanted, { record: recordFor(spec, 'founding'), seen }))).toEqual(['cluster.master-added w2']);
+    test('refuses it until the first deployment has finished', () => {
+      const views = Object.fromEntries(names.map((name) => [name, { completed: false }]));
+      expect(codes(changes(wanted, { record: recordFor(spec, 'founding'), views }))).toEqual(['cluster.master-added w2']);
     });
   });
 
-  test('with another way to reach its hosts: there is nothing to do', () => {
+  test('does nothing if only the SSH access to the hosts changed', () => {
     const access = { ...spec.access, user: 'ops' };
     const moved = withNode('w1', { address: '172.16.0.9', nodeAddress: '10.1.0.2', port: 2222 });
-    expect(changes({ ...moved, access, distribution: 'direct' })).toEqual({ scope: nothing, refused: [] });
+    expect(changes({ ...moved, access, distribution: 'direct' })).toEqual({ scope: emptyScope, refused: [] });
   });
 
-  test('with a setting that can be changed changes only that, and not while a node is offline', () => {
+  test('applies only the changed setting, and refuses while a node is unreachable', () => {
     const wanted = { ...spec, mutualTrust: true };
     expect(changes(wanted).scope).toMatchObject({ settings: new Set(['mutualTrust']) });
-    expect(codes(changes(wanted, { seen: { m3: { ...bare, reached: false } } }))).toEqual(['cluster.degraded']);
+    expect(codes(changes(wanted, { views: { m3: { ...bare, reached: false } } }))).toEqual(['cluster.degraded']);
   });
 
-  test('says of a setting that belongs to a node how it gets another value', () => {
+  test('reports that changing a node’s storage requires the node to rejoin', () => {
     const [refused] = changes(withNode('w1', { storage: { kubelet: '/data/kubelet' } })).refused;
     expect(refused?.params).toMatchObject({ path: 'nodes.w1.storage.kubelet', way: 'rejoin' });
   });
 
-  test('with other labels tells the API of them, whoever is offline', () => {
+  test('applies changed labels through the API, even if nodes are unreachable', () => {
     const wanted = withNode('w1', { labels: { tier: 'x' } });
     expect(changes(wanted)).toEqual({ scope: followOf({ settings: new Set(['labels']) }), refused: [] });
-    expect(changes(wanted, { seen: { w1: { ...bare, reached: false } } }).refused).toEqual([]);
+    expect(changes(wanted, { views: { w1: { ...bare, reached: false } } }).refused).toEqual([]);
   });
 
-  describe('after a run that began to change settings and did not finish', () => {
+  describe('after an interrupted change of settings', () => {
     const args = (v: string) => ({ apiServer: { extraArgs: [{ name: 'v', value: v }] } });
     const withLevel = (v: string): ClusterSpec => ({
       ...spec,
       merge: { ...spec.merge, kubeadm: { ...spec.merge.kubeadm, cluster: args(v) } },
     });
-    const record: ClusterRecord = { ...standing, attempted: [withLevel('high')] };
+    const record: ClusterRecord = { ...runningRecord, attempted: [withLevel('high')] };
     const settings = new Set(['merge.kubeadm.cluster.apiServer'] as const);
 
     test.each<[string, ClusterSpec]>([
-      ['the same', withLevel('high')],
+      ['the same value', withLevel('high')],
       ['another value', withLevel('4')],
-      ['the former value', spec],
-    ])('%s is brought to all masters', (_, wanted) => {
+      ['the previous value', spec],
+    ])('rolls out %s to all masters', (_, wanted) => {
       expect(changes(wanted, { record })).toEqual({ scope: followOf({ settings }), refused: [] });
     });
 
-    test('the one master that cannot run with them is changed first; nobody else may be missing', () => {
-      const silent = { api: { kind: 'silent' as const, said: '' } };
-      const { scope, refused } = changes(spec, { record, seen: { m2: silent } });
+    test('updates the master that the change broke first, and refuses if any other node is down', () => {
+      const apiDown = { api: { kind: 'silent' as const, said: '' } };
+      const { scope, refused } = changes(spec, { record, views: { m2: apiDown } });
       expect([scope, refused]).toEqual([followOf({ settings, ailing: new Set(['m2']) }), []]);
-      expect(codes(changes(spec, { record, seen: { m2: silent, m3: { ...bare, reached: false } } }))).toEqual([
+      expect(codes(changes(spec, { record, views: { m2: apiDown, m3: { ...bare, reached: false } } }))).toEqual([
         'cluster.degraded',
       ]);
-      expect(codes(changes(withLevel('4'), { seen: { m2: silent } }))).toEqual(['cluster.degraded']);
+      expect(codes(changes(withLevel('4'), { views: { m2: apiDown } }))).toEqual(['cluster.degraded']);
     });
   });
 
-  test('with another etcd version in the bundle is refused', () => {
+  test('refuses a bundle with a different etcd version', () => {
     expect(codes(changes(spec, { etcdVersion: 'v3.6.8' }))).toEqual(['cluster.other-etcd']);
     expect(codes(changes(spec, { etcdVersion: '3.6.5-0' }))).toEqual([]);
   });
 
-  test('without a record is refused: there is nothing to compare with', () => {
+  test('refuses without a record to compare with', () => {
     const observed = observedOf(spec);
-    const unknown = (seen: typeof observed) =>
-      codes(changesBetween({ spec, record: undefined, state: stateOf(clusterUid, undefined, seen), observed: seen }));
-    expect(unknown(observed)).toEqual(['cluster.no-record']);
+    const codesWithoutRecord = (views: typeof observed) =>
+      codes(changesBetween({ spec, record: undefined, state: stateOf(clusterUid, undefined, views), observed: views }));
+    expect(codesWithoutRecord(observed)).toEqual(['cluster.no-record']);
     const unfinished = observed.hosts.map((host) => ({ ...host, completed: false }));
-    expect(unknown({ ...observed, hosts: unfinished })).toEqual(['cluster.no-record']);
+    expect(codesWithoutRecord({ ...observed, hosts: unfinished })).toEqual(['cluster.no-record']);
   });
 
-  test('after a disk was erased is refused on any node: no second cluster is created', () => {
-    expect(codes(changes(spec, { seen: { m1: bare } }))).toEqual(['cluster.emptied m1']);
-    expect(codes(changes(spec, { seen: { w1: bare } }))).toEqual(['cluster.emptied w1']);
+  test('refuses if a node’s disk was wiped, so that no second cluster is created', () => {
+    expect(codes(changes(spec, { views: { m1: bare } }))).toEqual(['cluster.emptied m1']);
+    expect(codes(changes(spec, { views: { w1: bare } }))).toEqual(['cluster.emptied w1']);
   });
 
-  test('while it does not answer or refuses its credentials is refused', () => {
+  test('refuses while the API is down or rejects the credentials', () => {
     const all = (view: Partial<HostView>) => Object.fromEntries(['m1', 'm2', 'm3'].map((m) => [m, view]));
-    expect(codes(changes(spec, { seen: all({ api: { kind: 'silent', said: '' } }) }))).toEqual(['cluster.silent']);
-    expect(codes(changes(spec, { seen: all({ api: { kind: 'refuses', said: 'x509' } }) }))).toEqual(['cluster.locked-out']);
+    expect(codes(changes(spec, { views: all({ api: { kind: 'silent', said: '' } }) }))).toEqual(['cluster.silent']);
+    expect(codes(changes(spec, { views: all({ api: { kind: 'refuses', said: 'x509' } }) }))).toEqual(['cluster.locked-out']);
   });
 });
 
-describe('an unfinished cluster', () => {
-  const founding = recordFor(spec, 'founding');
+describe('applying a spec to a partly deployed cluster', () => {
+  const bootstrapping = recordFor(spec, 'founding');
   const unfinished = Object.fromEntries(names.map((n) => [n, { completed: false, ...(n === 'w1' ? bare : {}) }]));
 
-  test('is continued, without touching healthy etcd members', () => {
+  test('continues the deployment without touching healthy etcd members', () => {
     const { scope, refused } = changes(spec, {
-      record: founding,
-      seen: { ...unfinished, m3: { completed: false, etcd: undefined } },
+      record: bootstrapping,
+      views: { ...unfinished, m3: { completed: false, etcd: undefined } },
     });
     expect([scope, refused]).toEqual([{ kind: 'create', founded: true, serving: new Set(['m1', 'm2']) }, []]);
   });
 
-  test('cannot change its network or lose a master any more; a worker that never joined can be removed', () => {
+  test('refuses to change the pod subnet or drop a master, but allows dropping a worker that never joined', () => {
     const wanted = { ...spec, network: { ...spec.network, podSubnet: '10.8.0.0/16' } };
-    expect(codes(changes(wanted, { record: founding, seen: unfinished }))).toEqual(['spec.cannot-change network.podSubnet']);
-    expect(codes(changes({ ...spec, nodes: spec.nodes.slice(1) }, { record: founding, seen: unfinished }))).toEqual([
+    expect(codes(changes(wanted, { record: bootstrapping, views: unfinished }))).toEqual([
+      'spec.cannot-change network.podSubnet',
+    ]);
+    expect(codes(changes({ ...spec, nodes: spec.nodes.slice(1) }, { record: bootstrapping, views: unfinished }))).toEqual([
       'cluster.row-removed m1',
     ]);
     const nodes = observedOf(spec)
       .hosts.flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
       .filter(({ name }) => name !== 'w1');
-    const seen = {
+    const views = {
       ...unfinished,
       ...Object.fromEntries(
         ['m1', 'm2', 'm3'].map((m) => [m, { completed: false, api: { kind: 'answers' as const, uid: 'uid-1', nodes } }]),
       ),
     };
-    expect(codes(changes({ ...spec, nodes: spec.nodes.slice(0, 3) }, { record: founding, seen }))).toEqual([]);
+    expect(codes(changes({ ...spec, nodes: spec.nodes.slice(0, 3) }, { record: bootstrapping, views }))).toEqual([]);
   });
 
-  test('gets settings that kubeadm has stored already only once it is finished', () => {
+  test('refuses changes to kubeadm’s stored settings until the deployment has finished', () => {
     const wanted = { ...spec, network: { ...spec.network, nodePorts: '20000-30000' } };
-    const [refused] = changes(wanted, { record: founding, seen: unfinished }).refused;
+    const [refused] = changes(wanted, { record: bootstrapping, views: unfinished }).refused;
     expect(refused?.params).toMatchObject({ path: 'network.nodePorts', way: 'once-finished' });
-    expect(changes({ ...spec, mutualTrust: true }, { record: founding, seen: unfinished }).refused).toEqual([]);
+    expect(changes({ ...spec, mutualTrust: true }, { record: bootstrapping, views: unfinished }).refused).toEqual([]);
   });
 
-  test('is not created again on a first master that was erased after others joined', () => {
-    expect(codes(changes(spec, { record: founding, seen: { ...unfinished, m1: bare } }))).toEqual(['cluster.founder-lost m1']);
+  test('does not bootstrap again on a first master that was wiped after others joined', () => {
+    expect(codes(changes(spec, { record: bootstrapping, views: { ...unfinished, m1: bare } }))).toEqual([
+      'cluster.founder-lost m1',
+    ]);
   });
 
-  test('can be changed completely until kubeadm was started', () => {
+  test('allows any change until kubeadm init has started', () => {
     const prepared = Object.fromEntries(
       names.map((n) => [n, { ...bare, mark: clusterUid, signs: ['/var/lib/etcd/member'], etcd: memberOf('m1', ['m1']) }]),
     );
@@ -273,7 +279,7 @@ describe('an unfinished cluster', () => {
       network: { ...spec.network, podSubnet: '10.8.0.0/16' },
       endpoint: { ...spec.endpoint, address: '10.0.0.9' },
     };
-    expect(changes(other, { record: recordFor(spec, 'preparing'), seen: prepared })).toEqual({
+    expect(changes(other, { record: recordFor(spec, 'preparing'), views: prepared })).toEqual({
       scope: { kind: 'create', founded: false, serving: new Set() },
       refused: [],
     });
@@ -281,7 +287,7 @@ describe('an unfinished cluster', () => {
 });
 
 describe('every setting of the schema', () => {
-  /** Another valid value for a schema; undefined if there is none. */
+  /** A spec with the optional settings filled in. */
   const full: ClusterSpec = clusterSpec.parse({
     ...spec,
     etcd: { topology: 'external', extraSans: ['etcd.example'] },
@@ -306,11 +312,11 @@ describe('every setting of the schema', () => {
     })),
   });
   type Path = readonly (string | number)[];
-  const leavesOf = (value: unknown, at: Path = []): Path[] =>
+  const leafPaths = (value: unknown, at: Path = []): Path[] =>
     typeof value === 'object' && value !== null && Object.keys(value).length > 0
-      ? Object.entries(value).flatMap(([key, inner]) => leavesOf(inner, [...at, Array.isArray(value) ? Number(key) : key]))
+      ? Object.entries(value).flatMap(([key, inner]) => leafPaths(inner, [...at, Array.isArray(value) ? Number(key) : key]))
       : [at];
-  const paths = leavesOf(full).filter(
+  const paths = leafPaths(full).filter(
     (path) => !['apiVersion', 'kind'].includes(String(path[0])) && !['kind', 'source'].includes(String(path.at(-1))),
   );
   const set = (value: unknown, [key, ...rest]: Path, change: (leaf: unknown) => unknown): unknown => {
@@ -319,7 +325,7 @@ describe('every setting of the schema', () => {
     const entries = Object.entries(z.record(z.string(), z.unknown()).parse(value));
     return Object.fromEntries(entries.map(([name, inner]) => [name, name === key ? set(inner, rest, change) : inner]));
   };
-  const others = [
+  const candidateValues = [
     'master',
     { etcd: '/data/other' },
     '-----BEGIN CERTIFICATE-----\nTUlK\n-----END CERTIFICATE-----\n',
@@ -349,7 +355,7 @@ describe('every setting of the schema', () => {
     ['other.example'],
     { x: 'y' },
   ];
-  /** For a value with a kind: one of another kind. */
+  /** For each setting that has variants, a value of another variant. */
   const kinds: readonly (readonly [string, unknown])[] = [
     ['time', { source: 'first-master' }],
     ['endpoint', { kind: 'external', address: '10.0.0.5' }],
@@ -359,7 +365,7 @@ describe('every setting of the schema', () => {
   ];
   /** All specs that differ from the given one in a single setting. */
   const variants = paths.flatMap((path) =>
-    others.flatMap((other) => {
+    candidateValues.flatMap((other) => {
       const parsed = clusterSpec.safeParse(set(full, path, () => other));
       return parsed.success && JSON.stringify(parsed.data) !== JSON.stringify(full)
         ? [{ path: path.join('.'), wanted: parsed.data }]
@@ -369,43 +375,64 @@ describe('every setting of the schema', () => {
   for (const [key, value] of kinds) variants.push({ path: key, wanted: clusterSpec.parse({ ...full, [key]: value }) });
   const record = recordFor(full);
   const observed = observedOf(full);
-  const found = (wanted: ClusterSpec) =>
+  const changesFor = (wanted: ClusterSpec) =>
     changesBetween({ spec: wanted, record, state: stateOf(clusterUid, record, observed), observed });
 
   test('has at least one variant to test', () => {
     const tried = new Set(variants.map(({ path }) => path));
-    const left = paths.map((path) => path.join('.')).filter((path) => !tried.has(path));
-    expect(left).toEqual([]);
+    const untested = paths.map((path) => path.join('.')).filter((path) => !tried.has(path));
+    expect(untested).toEqual([]);
   });
 
-  test('that is changed is applied, concerns only the operator, or is refused', () => {
-    const silentOnes = variants.filter(({ wanted }) => {
-      const { scope, refused } = found(wanted);
+  test('is applied, affects only the operator’s machine, or is refused when it changes', () => {
+    const ignoredVariants = variants.filter(({ wanted }) => {
+      const { scope, refused } = changesFor(wanted);
       if (refused.length > 0 || scope.kind !== 'follow' || scope.joining.size > 0 || scope.settings.size > 0) return false;
       const known = full.nodes.map(({ name }) => name);
       const differing = differencesOf(full, wanted, known);
       return !differing.every((difference) => changeableOf(difference) === 'operators-own');
     });
-    expect(silentOnes.map(({ path }) => path)).toEqual([]);
+    expect(ignoredVariants.map(({ path }) => path)).toEqual([]);
   });
 
-  test('is compared the same alone and together with others', () => {
+  test('is refused or accepted regardless of other changed settings', () => {
     fc.assert(
       fc.property(fc.constantFrom(...variants), fc.boolean(), ({ wanted }, direct) => {
-        const alone = found(wanted).refused.length;
-        const together = found({ ...wanted, distribution: direct ? 'direct' : wanted.distribution }).refused.length;
+        const alone = changesFor(wanted).refused.length;
+        const together = changesFor({ ...wanted, distribution: direct ? 'direct' : wanted.distribution }).refused.length;
         expect(together).toBe(alone);
       }),
     );
   });
 
-  test('needs nothing more once it was applied', () => {
+  test('leaves nothing to do once it has been applied', () => {
     for (const { wanted } of variants) {
-      const { scope, refused } = found(wanted);
+      const { scope, refused } = changesFor(wanted);
       if (refused.length > 0 || scope.kind !== 'follow') continue;
       const after = { ...record, spec: wanted };
       const state = stateOf(clusterUid, after, observed);
-      expect(changesBetween({ spec: wanted, record: after, state, observed }).scope).toEqual(nothing);
+      expect(changesBetween({ spec: wanted, record: after, state, observed }).scope).toEqual(emptyScope);
     }
   });
+});
+
+test('allows changing the etcd quota, but not to less than the database size', () => {
+  const record = recordFor(spec);
+  const observed = observedOf(spec, { m2: { etcd: { ...memberOf('m2', ['m1', 'm2', 'm3']), dbSize: 2 ** 30 } } });
+  const state = stateOf(clusterUid, record, observed);
+  const changeTo = (quota: string) =>
+    changesBetween({ spec: { ...spec, etcd: { ...spec.etcd, quota } }, record, state, observed });
+  expect(changeTo('8Gi')).toMatchObject({ refused: [], scope: { settings: new Set(['etcd.quota']) } });
+  expect(changeTo('1Gi').refused).toMatchObject([{ code: 'etcd.quota-too-small' }]);
+});
+
+test('reports NOSPACE as the cause if the API servers are down because etcd is full', () => {
+  const record = recordFor(spec);
+  const full = (host: string): Partial<HostView> => ({
+    api: { kind: 'silent', said: '' },
+    etcd: { ...memberOf(host, ['m1', 'm2', 'm3']), alarms: ['NOSPACE'] },
+  });
+  const observed = observedOf(spec, { m1: full('m1'), m2: full('m2'), m3: full('m3') });
+  const { refused } = changesBetween({ spec, record, state: stateOf(clusterUid, record, observed), observed });
+  expect(refused).toMatchObject([{ code: 'etcd.nospace' }]);
 });

@@ -2,7 +2,9 @@ import { z } from 'zod';
 import { limits } from '../model/limits.ts';
 import { said } from '../model/said.ts';
 
-/** What Barque's own operations have left a cluster in. Its hosts cannot tell: a shutdown looks like an outage. */
+/**
+ * The condition in which Barque's operations left a cluster. It cannot be observed on the hosts: a shutdown looks like an outage.
+ */
 export const clusterCondition = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('shut-down'), at: z.int().describe('milliseconds since the epoch') }),
   z.strictObject({

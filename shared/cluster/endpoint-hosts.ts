@@ -6,36 +6,36 @@ import type { EndpointHost, Site } from './site.ts';
 export const wantedEndpointHosts = ({ spec, endpointHosts = [] }: Pick<Site, 'spec' | 'endpointHosts'>): EndpointHost[] =>
   endpointHosts.filter(({ nodeAddress }) => endpointHostAddresses(spec).includes(nodeAddress));
 
-type Reached = Pick<Site, 'spec' | 'cluster' | 'endpointHosts'>;
+type ProbedSite = Pick<Site, 'spec' | 'cluster' | 'endpointHosts'>;
 
-/** Those with the cluster's mark. A former one that was cleaned and then made a node has it again, and is not among them. */
-export const markedEndpointHosts = ({ spec, cluster, endpointHosts = [] }: Reached): EndpointHost[] =>
+/** The endpoint hosts with this cluster's marker. Excludes a former one that was cleaned and has the marker again as a node. */
+export const markedEndpointHosts = ({ spec, cluster, endpointHosts = [] }: ProbedSite): EndpointHost[] =>
   endpointHosts.filter(
     (host) =>
       host.facts.cluster === cluster &&
       (isInstalled(host, cluster) || spec.nodes.every((node) => endpointHostAddress(node) !== host.nodeAddress)),
   );
 
-/** Those that are no longer in the spec, and still belong to the cluster. */
-export const leavingEndpointHosts = (site: Reached): EndpointHost[] =>
+/** The endpoint hosts that were removed from the spec and still belong to the cluster. */
+export const leavingEndpointHosts = (site: ProbedSite): EndpointHost[] =>
   markedEndpointHosts(site).filter(({ nodeAddress }) => !endpointHostAddresses(site.spec).includes(nodeAddress));
 
-type Listed = Pick<Site, 'spec' | 'formerly' | 'endpointHosts'>;
-type Unreached = Pick<EndpointHost, 'name' | 'nodeAddress'>;
+type SiteWithPreviousSpecs = Pick<Site, 'spec' | 'formerly' | 'endpointHosts'>;
+type HostAddress = Pick<EndpointHost, 'name' | 'nodeAddress'>;
 
-const identified = (row: NodeSpec): Unreached => ({ name: row.name, nodeAddress: endpointHostAddress(row) });
+const toHostAddress = (row: NodeSpec): HostAddress => ({ name: row.name, nodeAddress: endpointHostAddress(row) });
 
-/** Those of the spec and of earlier ones that were not reached; none if the operation does not connect to them. */
-export const unreachedEndpointHosts = ({ spec, formerly, endpointHosts }: Listed): Unreached[] =>
+/** The unreachable endpoint hosts of the current and previous specs; empty if the operation does not connect to them. */
+export const unreachedEndpointHosts = ({ spec, formerly, endpointHosts }: SiteWithPreviousSpecs): HostAddress[] =>
   endpointHostRows(spec, ...formerly)
-    .map(identified)
+    .map(toHostAddress)
     .filter(({ nodeAddress }) => endpointHosts?.every((host) => host.nodeAddress !== nodeAddress));
 
-/** Those of them that are no longer in the spec: they cannot be cleaned. */
-export const lostEndpointHosts = (site: Listed): Unreached[] =>
+/** The unreachable endpoint hosts that were removed from the spec. They cannot be cleaned. */
+export const lostEndpointHosts = (site: SiteWithPreviousSpecs): HostAddress[] =>
   unreachedEndpointHosts(site).filter(({ nodeAddress }) => !endpointHostAddresses(site.spec).includes(nodeAddress));
 
-/** Whether its configuration can be written: its address is still on a NIC. */
+/** Whether an endpoint host can be reconfigured: it is installed, and its address is still on a NIC. */
 export const isUpdatable = (host: EndpointHost, cluster: string): boolean =>
   isInstalled(host, cluster) && host.card !== undefined;
 

@@ -4,7 +4,7 @@ import { etcdJson, inHex, wide } from './health/etcd-json.ts';
 import { etcdMembersOf, printable } from './health/etcd-members.ts';
 import { alarmsIn } from './health/etcd-space.ts';
 
-// Facts: etcdctl's `-w json` prints the messages of etcd's rpc.proto, with Go's names in `endpoint status`.
+// etcdctl's `-w json` prints the messages of etcd's rpc.proto, with Go's field names in `endpoint status`.
 
 const status = z.object({
   header: z.object({ member_id: wide, revision: wide.default('0') }),
@@ -23,13 +23,13 @@ const statuses = z
   .min(1)
   .max(50);
 
-/** The state of a member, from its answers to `etcdOwnStatusQuery` and `etcdMembersQuery`; undefined if it did not answer. */
-export function etcdViewOf(statusAnswer: string, membersAnswer: string): EtcdView | undefined {
-  const own = statuses.safeParse(etcdJson(statusAnswer)).data?.[0]?.Status;
+/** Parses a member's output of `etcdOwnStatusQuery` and `etcdMembersQuery`; undefined if it did not answer. */
+export function etcdViewOf(statusOutput: string, membersOutput: string): EtcdView | undefined {
+  const own = statuses.safeParse(etcdJson(statusOutput)).data?.[0]?.Status;
   if (own === undefined) return undefined;
   const { header, version, dbSize, dbSizeInUse, dbSizeQuota, errors, leader, isLearner } = own;
   const alarms = alarmsIn(errors);
-  const listed = etcdMembersOf(membersAnswer);
+  const members = etcdMembersOf(membersOutput);
   return {
     id: inHex(header.member_id),
     version,
@@ -41,6 +41,6 @@ export function etcdViewOf(statusAnswer: string, membersAnswer: string): EtcdVie
     leads: leader === header.member_id,
     hasLeader: leader !== '0',
     learner: isLearner,
-    ...(listed && { members: listed }),
+    ...(members && { members }),
   };
 }

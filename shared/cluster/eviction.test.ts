@@ -15,10 +15,10 @@ const pod = (name: string, more: { owner?: string; labels?: object; volumes?: ob
 const budget = (name: string, selector: object, disruptionsAllowed: number, namespace = 'shop') => ({
   ...{ metadata: { namespace, name }, spec: { selector }, status: { disruptionsAllowed } },
 });
-const listed = (...items: object[]) => JSON.stringify({ items });
+const listJson = (...items: object[]) => JSON.stringify({ items });
 const web = { app: 'web' };
 
-test('pods of the node itself stay, all others leave; those without a controller are lost, unless they have finished', () => {
+test('evicts all but DaemonSet and static pods, and reports running pods without a controller', () => {
   const pods = [
     pod('flannel', { owner: 'DaemonSet' }),
     pod('etcd-m1', { owner: 'Node' }),
@@ -26,7 +26,7 @@ test('pods of the node itself stay, all others leave; those without a controller
     pod('by-hand'),
     pod('migrated', { phase: 'Succeeded' }),
   ];
-  expect(evictionOf(listed(...pods), listed())).toMatchObject({
+  expect(evictionOf(listJson(...pods), listJson())).toMatchObject({
     leaving: ['shop/web', 'shop/by-hand', 'shop/migrated'].map((name) => ({ name })),
     bare: ['shop/by-hand'],
     scratch: [],
@@ -35,31 +35,35 @@ test('pods of the node itself stay, all others leave; those without a controller
   });
 });
 
-test("files on the node's disk are reported, but not those in memory", () => {
+test('reports emptyDir volumes on disk, but not those in memory', () => {
   const pods = [
     pod('disk', { owner: 'Job', volumes: [{ emptyDir: {} }] }),
     pod('memory', { owner: 'Job', volumes: [{ emptyDir: { medium: 'Memory' } }, { configMap: {} }] }),
   ];
-  expect(evictionOf(listed(...pods), listed())?.scratch).toEqual(['shop/disk']);
+  expect(evictionOf(listJson(...pods), listJson())?.scratch).toEqual(['shop/disk']);
 });
 
 test.each([
-  ['selects the pod and allows none', budget('b', { matchLabels: web }, 0), ['shop/b']],
-  ['allows one', budget('b', { matchLabels: web }, 1), []],
-  ['selects others', budget('b', { matchLabels: { app: 'db' } }, 0), []],
-  ['is of another namespace', budget('b', { matchLabels: web }, 0, 'bank'), []],
+  ['blocks if it selects the pod and allows no disruption', budget('b', { matchLabels: web }, 0), ['shop/b']],
+  ['does not block if it allows a disruption', budget('b', { matchLabels: web }, 1), []],
+  ['does not block if it selects other pods', budget('b', { matchLabels: { app: 'db' } }, 0), []],
+  ['does not block if it is in another namespace', budget('b', { matchLabels: web }, 0, 'bank'), []],
   [
-    'selects by an expression',
+    'blocks if a match expression selects the pod',
     budget('b', { matchExpressions: [{ key: 'app', operator: 'In', values: ['web'] }] }, 0),
     ['shop/b'],
   ],
-  ['leaves the pod out', budget('b', { matchExpressions: [{ key: 'app', operator: 'DoesNotExist' }] }, 0), []],
-  ['selects all', budget('b', {}, 0), ['shop/b']],
-])('a disruption budget that %s', (_, one, holding) => {
-  expect(evictionOf(listed(pod('web', { owner: 'ReplicaSet', labels: web })), listed(one))?.budgets).toEqual(holding);
+  [
+    'does not block if a match expression excludes the pod',
+    budget('b', { matchExpressions: [{ key: 'app', operator: 'DoesNotExist' }] }, 0),
+    [],
+  ],
+  ['blocks if its selector is empty', budget('b', {}, 0), ['shop/b']],
+])('a PodDisruptionBudget %s', (_, pdb, blocking) => {
+  expect(evictionOf(listJson(pod('web', { owner: 'ReplicaSet', labels: web })), listJson(pdb))?.budgets).toEqual(blocking);
 });
 
-test('a volume is bound to the node with exactly that name', () => {
+test('matches a local volume to its node by the exact host name', () => {
   const volume = (name: string, claim: string) => ({
     spec: {
       claimRef: { namespace: 'shop', name: claim },
@@ -69,10 +73,10 @@ test('a volume is bound to the node with exactly that name', () => {
     },
   });
   const anywhere = { spec: { claimRef: { namespace: 'shop', name: 'nfs' } } };
-  expect(claimsBoundTo('w1', listed(volume('w1', 'db-0'), volume('w12', 'db-1'), anywhere))).toEqual(['shop/db-0']);
+  expect(claimsBoundTo('w1', listJson(volume('w1', 'db-0'), volume('w12', 'db-1'), anywhere))).toEqual(['shop/db-0']);
 });
 
-test('no answer of a cluster makes it throw', () => {
+test('does not throw on arbitrary kubectl output', () => {
   fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json()), fc.json(), (pods, budgets) => {
       evictionOf(pods, budgets);
@@ -81,10 +85,10 @@ test('no answer of a cluster makes it throw', () => {
   );
 });
 
-test("CoreDNS's pods are named, unless a budget protects them", () => {
+test('reports CoreDNS pods unless a PodDisruptionBudget protects them', () => {
   const labels = { 'k8s-app': 'kube-dns' };
   const dns = (namespace: string) => ({ metadata: { namespace, name: 'coredns-1', labels }, spec: {} });
-  const own = { metadata: { namespace: 'kube-system', name: 'dns' }, spec: { selector: { matchLabels: labels } } };
-  const pods = listed(dns('kube-system'), dns('shop'));
-  expect([evictionOf(pods, listed())?.dns, evictionOf(pods, listed(own))?.dns]).toEqual([['coredns-1'], []]);
+  const dnsBudget = { metadata: { namespace: 'kube-system', name: 'dns' }, spec: { selector: { matchLabels: labels } } };
+  const pods = listJson(dns('kube-system'), dns('shop'));
+  expect([evictionOf(pods, listJson())?.dns, evictionOf(pods, listJson(dnsBudget))?.dns]).toEqual([['coredns-1'], []]);
 });

@@ -71,23 +71,23 @@ type Budget = z.infer<typeof budgets>['items'][number];
 export interface LeavingPod {
   /** `namespace/name`. */
   readonly name: string;
-  /** Differs from that of its successor, which may have the same name. */
+  /** Distinguishes the pod from its replacement, which may have the same name. */
   readonly uid: string;
   readonly labels: Readonly<Record<string, string>>;
-  /** How long it may take to end, in seconds. */
+  /** Its termination grace period, in seconds. */
   readonly graceSeconds: number;
   /** If it is terminating: when its grace period ends, in ms since the epoch. */
   readonly endsAt: number | undefined;
   readonly finalizers: readonly string[];
 }
 
-/** The pods that must leave a node; all names are `namespace/name`. */
+/** What draining a node would evict, and what blocks it. All names are `namespace/name`. */
 export interface Eviction {
-  /** All pods except those of the node itself (DaemonSets, static pods). */
+  /** All pods except DaemonSet pods and static pods. */
   readonly leaving: readonly LeavingPod[];
   /** Pods without a controller: nothing creates them again. */
   readonly bare: readonly string[];
-  /** Pods that lose their files on the node's disk (emptyDir). */
+  /** Pods that lose the data in an emptyDir volume on disk. */
   readonly scratch: readonly string[];
   /** The names of CoreDNS's pods that no budget protects. */
   readonly dns: readonly string[];
@@ -101,58 +101,61 @@ const fullName = ({ metadata: { namespace, name } }: Pick<Pod, 'metadata'>): str
 /** As kubectl does, this ignores owners that are not the controller. */
 const controllerOf = ({ metadata }: Pod): string | undefined =>
   metadata.ownerReferences?.find(({ controller }) => controller)?.kind;
-const isOver = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
-const staysWithNode = (pod: Pod): boolean =>
+const hasCompleted = ({ status }: Pod): boolean => status?.phase === 'Succeeded' || status?.phase === 'Failed';
+const isDaemonOrStaticPod = (pod: Pod): boolean =>
   ['DaemonSet', 'Node'].includes(controllerOf(pod) ?? '') ||
   pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
 
-/** The Eviction API asks no budget about a pod that is Pending or terminating. */
+/** The Eviction API ignores disruption budgets for a pod that is Pending or terminating. */
 const needsBudget = ({ metadata, status }: Pod): boolean =>
   status?.phase !== 'Pending' && metadata.deletionTimestamp === undefined;
 
 /** https://kubernetes.io/docs/tasks/run-application/configure-pdb/#unhealthy-pod-eviction-policy */
-function holds({ spec, status = {} }: Budget, pod: Pod): boolean {
+function blocksEviction({ spec, status = {} }: Budget, pod: Pod): boolean {
   const { disruptionsAllowed, currentHealthy = 0, desiredHealthy = 0 } = status;
   const isUnhealthy = pod.status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is !== 'True') === true;
-  const letsUnhealthyGo =
+  const allowsUnhealthyEviction =
     spec.unhealthyPodEvictionPolicy === 'AlwaysAllow' || (desiredHealthy > 0 && currentHealthy >= desiredHealthy);
-  return disruptionsAllowed === 0 && !(isUnhealthy && letsUnhealthyGo);
+  return disruptionsAllowed === 0 && !(isUnhealthy && allowsUnhealthyEviction);
 }
 
-function leavingPod(pod: Pod): LeavingPod {
+function toEvictablePod(pod: Pod): LeavingPod {
   const { uid = fullName(pod), labels = {}, deletionTimestamp, finalizers = [] } = pod.metadata;
-  const graceSeconds = isOver(pod) ? 0 : (pod.spec.terminationGracePeriodSeconds ?? 30);
+  const graceSeconds = hasCompleted(pod) ? 0 : (pod.spec.terminationGracePeriodSeconds ?? 30);
   const endsAt = deletionTimestamp === undefined ? undefined : Date.parse(deletionTimestamp);
   return { name: fullName(pod), uid, labels, graceSeconds, endsAt, finalizers };
 }
 
 /**
- * @param podsJson `kubectl get pods -o json` of the node
- * @param budgetsJson the same of all disruption budgets
- * @param only the uids of the pods that count; by default all do
- * @returns undefined where either is no such list
+ * Works out what draining a node would evict.
+ * @param podsJson `kubectl get pods -o json` for the node
+ * @param budgetsJson the same for all PodDisruptionBudgets
+ * @param only the uids of the pods to consider; all by default
+ * @returns undefined if either input is not a valid list
  */
 export function evictionOf(podsJson: string, budgetsJson: string, only?: ReadonlySet<string>): Eviction | undefined {
-  const found = pods.safeParse(jsonIn(podsJson)).data;
-  const asked = budgets.safeParse(jsonIn(budgetsJson)).data;
-  if (found === undefined || asked === undefined) return undefined;
-  const leaving = found.items.filter((pod) => !staysWithNode(pod) && only?.has(leavingPod(pod).uid) !== false);
-  const running = leaving.filter((pod) => !isOver(pod));
+  const podList = pods.safeParse(jsonIn(podsJson)).data;
+  const budgetList = budgets.safeParse(jsonIn(budgetsJson)).data;
+  if (podList === undefined || budgetList === undefined) return undefined;
+  const leaving = podList.items.filter((pod) => !isDaemonOrStaticPod(pod) && only?.has(toEvictablePod(pod).uid) !== false);
+  const running = leaving.filter((pod) => !hasCompleted(pod));
   const guarded = running.filter(needsBudget);
-  const budgetsOf = (pod: Pod): Budget[] => asked.items.filter((budget) => selects(budget, pod));
+  const matchingBudgets = (pod: Pod): Budget[] => budgetList.items.filter((budget) => selects(budget, pod));
   return {
-    leaving: leaving.map(leavingPod),
+    leaving: leaving.map(toEvictablePod),
     bare: running.filter((pod) => controllerOf(pod) === undefined).map(fullName),
     scratch: running
       .filter(({ spec }) => spec.volumes?.some(({ emptyDir }) => emptyDir && emptyDir.medium !== 'Memory'))
       .map(fullName),
     dns: running
       .filter(({ metadata: { namespace, labels } }) => namespace === 'kube-system' && labels?.['k8s-app'] === 'kube-dns')
-      .filter((pod) => budgetsOf(pod).length === 0)
+      .filter((pod) => matchingBudgets(pod).length === 0)
       .map(({ metadata: { name } }) => name),
-    budgets: asked.items.filter((budget) => guarded.some((pod) => selects(budget, pod) && holds(budget, pod))).map(fullName),
+    budgets: budgetList.items
+      .filter((budget) => guarded.some((pod) => selects(budget, pod) && blocksEviction(budget, pod)))
+      .map(fullName),
     overlapping: guarded.flatMap((pod) => {
-      const names = budgetsOf(pod).map(({ metadata: { name } }) => name);
+      const names = matchingBudgets(pod).map(({ metadata: { name } }) => name);
       return names.length > 1 ? [`${fullName(pod)} (${names.join(', ')})`] : [];
     }),
   };
@@ -161,17 +164,17 @@ export function evictionOf(podsJson: string, budgetsJson: string, only?: Readonl
 /** A kubelet needs a moment after the grace period, and clocks differ. In ms. */
 const overdueAfter = 60_000;
 
-/** The pods that should have ended by `now`, each with its finalizers in parentheses. */
+/** The pods that should have terminated by `now`, each with its finalizers in parentheses. */
 export const stuckPods = ({ leaving }: Eviction, now: number): string[] =>
   leaving
     .filter(({ endsAt }) => endsAt !== undefined && endsAt + overdueAfter < now)
     .map(({ name, finalizers }) => (finalizers.length > 0 ? `${name} (${finalizers.join(', ')})` : name));
 
-/** The pods that may take longer to end than a drain waits, each with its grace period. */
+/** The pods whose grace period is as long as the drain timeout or longer, each with that period. */
 export const slowPods = ({ leaving }: Eviction, seconds: number): string[] =>
   leaving.filter(({ graceSeconds }) => graceSeconds >= seconds).map(({ name, graceSeconds }) => `${name} (${graceSeconds} s)`);
 
-/** A label selector that matches all `wanted` pods, and leaves out those `others` that a label tells apart from them. */
+/** Builds a label selector that matches all `wanted` pods, and excludes those `others` that differ from them in a label. */
 export function selectorWithout(others: readonly LeavingPod[], wanted: readonly LeavingPod[]): string {
   const terms = others.flatMap(({ labels }) =>
     Object.entries(labels)
@@ -214,5 +217,5 @@ export const claimsBoundTo = (hostname: string, json: string): string[] =>
 
 const lists = { pods, poddisruptionbudgets: budgets, persistentvolumes: volumes };
 
-/** Whether an answer is the list that was asked for. */
+/** Whether kubectl's output is a valid list of this kind. */
 export const isListOf = (kind: keyof typeof lists, json: string): boolean => lists[kind].safeParse(jsonIn(json)).success;

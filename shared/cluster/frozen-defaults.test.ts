@@ -11,35 +11,35 @@ import { stateOf } from './state.ts';
 const spec = specOf();
 const hardened = clusterSpec.parse({ ...spec, hardening: 'standard' });
 
-test('a new cluster is hardened, and can be corrected until it is begun', () => {
+test('defaults to standard hardening until kubeadm init has started, unless the spec sets a level', () => {
   expect(withFrozenDefaults(spec, undefined).hardening).toBe('standard');
   expect(withFrozenDefaults(spec, recordFor(spec, 'preparing')).hardening).toBe('standard');
   expect(withFrozenDefaults(clusterSpec.parse({ ...spec, hardening: 'strict' }), undefined).hardening).toBe('strict');
 });
 
 test.each([
-  ['an earlier Barque', spec],
-  ['a later one', hardened],
-  ['this one', withFrozenDefaults(spec, undefined)],
-])('a cluster that was made by %s stays as it is', (_, made) => {
-  const record = recordFor(made);
+  ['a release without default hardening', spec],
+  ['a release with default hardening', hardened],
+  ['this release', withFrozenDefaults(spec, undefined)],
+])('keeps the hardening and etcd quota of a cluster created by %s', (_, recordedSpec) => {
+  const record = recordFor(recordedSpec);
   const wanted = withFrozenDefaults(spec, record);
-  expect([wanted.hardening, wanted.etcd.quota]).toEqual([made.hardening, made.etcd.quota]);
-  const observed = observedOf(made);
+  expect([wanted.hardening, wanted.etcd.quota]).toEqual([recordedSpec.hardening, recordedSpec.etcd.quota]);
+  const observed = observedOf(recordedSpec);
   const { refused, scope } = changesBetween({ spec: wanted, record, state: stateOf(clusterUid, record, observed), observed });
   expect([refused, scope.kind === 'follow' && [...scope.settings]]).toEqual([[], []]);
 });
 
 const withQuota = (quota: unknown) => clusterSpec.safeParse({ ...spec, etcd: { quota } }).data;
 
-test('a new cluster gets a quota of 8 GiB, or the one of its spec', () => {
+test('gives a new cluster an etcd quota of 8 GiB, unless the spec sets one', () => {
   expect(quotaOf(withFrozenDefaults(spec, undefined))).toBe(8 * 2 ** 30);
   expect(quotaOf(withFrozenDefaults(withQuota('512Mi') ?? spec, undefined))).toBe(512 * 2 ** 20);
   for (const wrong of ['8', '8GB', '1.5Gi', '0Gi', '63Mi', '65Gi', 8]) expect(withQuota(wrong)).toBeUndefined();
 });
 
 test.each([[{ 'quota-backend-bytes': '4294967296' }], [[{ name: 'quota-backend-bytes', value: '4294967296' }]]])(
-  'a quota in the site settings stays, and no other may contradict it: %j',
+  'keeps an etcd quota from the kubeadm overrides, and refuses a conflicting etcd.quota: %j',
   (extraArgs) => {
     const merge = { kubeadm: { cluster: { etcd: { local: { extraArgs } } } } };
     const merged = clusterSpec.parse({ ...spec, etcd: { topology: 'stacked' }, merge });

@@ -4,13 +4,13 @@ import { mergedQuota, usualQuota } from '../spec/etcd-quota.ts';
 import type { ClusterRecord } from './record.ts';
 
 /**
- * The spec with what it leaves open and what has not always been there. A new cluster gets what is usual now. One that may have data keeps how
- * it was made, so that another version of Barque changes nothing of it.
+ * Fills in the settings whose defaults differ between releases. A new cluster gets the current defaults. A cluster that may have
+ * data keeps its recorded values, so that another version of Barque does not change it.
  */
 export function withFrozenDefaults(spec: ClusterSpec, record: ClusterRecord | undefined): ClusterSpec {
-  const made = record === undefined || record.stage === 'preparing' ? undefined : record.spec;
-  const hardening = spec.hardening ?? (made ? made.hardening : usualHardening);
-  const quota = spec.etcd.quota ?? (made ? made.etcd.quota : usualQuota);
+  const recorded = record === undefined || record.stage === 'preparing' ? undefined : record.spec;
+  const hardening = spec.hardening ?? (recorded ? recorded.hardening : usualHardening);
+  const quota = spec.etcd.quota ?? (recorded ? recorded.etcd.quota : usualQuota);
   return {
     ...spec,
     ...(hardening !== undefined && { hardening }),

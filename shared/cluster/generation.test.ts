@@ -7,47 +7,47 @@ import { type ClusterRecord, keptGenerations } from './record.ts';
 const spec = specOf();
 const first = recordFor(spec);
 const next = (record: ClusterRecord, run: string) => nextGeneration(record, record.generations ?? [], { run, by: 'ops@laptop' });
-const on = (host: string, record: ClusterRecord): Replica => ({ host, generation: generationOf(record) });
+const replicaOn = (host: string, record: ClusterRecord): Replica => ({ host, generation: generationOf(record) });
 const codes = (record: ClusterRecord, replicas: Replica[], observed = observedOf(spec)) =>
   staleness(record, replicas, observed)
     .slice(0, 1)
     .map(({ code }) => code);
 
-test('a record is current if every master has it or one that it was made from', () => {
+test('a record is current if every master holds its generation or an ancestor', () => {
   const one = next(first, 'a');
   const two = next(one, 'b');
-  expect(codes(two, [on('m1', two), on('m2', one), { host: 'm3' }])).toEqual([]);
-  expect(codes(one, [on('m1', one), on('m2', two)])).toEqual(['workspace.stale']);
+  expect(codes(two, [replicaOn('m1', two), replicaOn('m2', one), { host: 'm3' }])).toEqual([]);
+  expect(codes(one, [replicaOn('m1', one), replicaOn('m2', two)])).toEqual(['workspace.stale']);
 });
 
-test('a copy that has counted further by itself is stale all the same', () => {
+test('a diverged record is stale even if its generation number is higher', () => {
   const common = next(first, 'a');
-  expect(codes(next(next(common, 'b'), 'c'), [on('m1', next(common, 'other'))])).toEqual(['workspace.stale']);
+  expect(codes(next(next(common, 'b'), 'c'), [replicaOn('m1', next(common, 'other'))])).toEqual(['workspace.stale']);
 });
 
-test('a master that has missed more changes than are remembered is only behind; a cluster created anew is not', () => {
+test('a generation older than the stored history counts as an ancestor, unless the cluster was recreated', () => {
   const oldest = next(first, 'run-0');
   const latest = Array.from({ length: keptGenerations + 5 }, (_, at) => `run-1${at}`).reduce(next, oldest);
-  expect(codes(latest, [on('m1', oldest)])).toEqual([]);
-  expect(codes(latest, [on('m1', next(first, 'run-2'))])).toEqual(['workspace.stale']);
+  expect(codes(latest, [replicaOn('m1', oldest)])).toEqual([]);
+  expect(codes(latest, [replicaOn('m1', next(first, 'run-2'))])).toEqual(['workspace.stale']);
 });
 
-test('a record that cannot be read is no all-clear, unless another master answers for it', () => {
+test('an unreadable record on a master is an error, unless another master has a readable one', () => {
   const record = next(first, 'a');
   const damaged = { host: 'm1', generation: 'unreadable' } as const;
   expect(codes(record, [damaged])).toEqual(['cluster.record-unreadable']);
-  expect(codes(record, [damaged, on('m2', record)])).toEqual([]);
+  expect(codes(record, [damaged, replicaOn('m2', record)])).toEqual([]);
 });
 
 test('a worker that has joined with a token does not make a workspace stale', () => {
   const own = { ...spec, nodes: spec.nodes.filter(({ name }) => name !== 'w1') };
   const record = next(recordFor(own), 'a');
-  expect(codes(record, [on('m1', record)])).toEqual([]);
+  expect(codes(record, [replicaOn('m1', record)])).toEqual([]);
   expect(codes(recordFor(own), [{ host: 'm1', applied: own }])).toEqual([]);
   expect(codes(recordFor(own), [{ host: 'm1' }])).toContain('workspace.stale');
 });
 
-test('how an operator logs in, and what was last seen of etcd, are no news to other copies', () => {
+test('records do not differ by the SSH login or the last observed etcd revision', () => {
   const own = {
     ...first,
     spec: { ...spec, access: { ...spec.access, user: 'other' } },

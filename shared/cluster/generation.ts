@@ -9,7 +9,7 @@ import { differencesOf } from './spec-differences.ts';
 
 // The masters hold replicas of the record, so that several copies of a workspace can share a cluster.
 
-/** What a master with this cluster's mark holds. */
+/** The replica of the record on a master with this cluster's marker. */
 export interface Replica {
   readonly host: string;
   /** The generation of its record. Absent on a master of an earlier release. */
@@ -22,21 +22,22 @@ export const generationOf = (record: ClusterRecord | undefined): Generation | un
 
 const isSame = (a: Generation, b: Generation): boolean => a.number === b.number && a.run === b.run;
 
-/** Whether a record is that generation, or was made from it. Two copies may count to the same number, but never in the same run. */
+/** Whether a record is that generation or descends from it. Two copies may reach the same number, but never in the same run. */
 function descendsFrom({ generations = [] }: ClusterRecord, other: Generation): boolean {
   const [oldest] = generations;
-  const isForgotten = oldest && generations.length === keptGenerations && other.number < oldest.number && other.run <= oldest.run;
-  return isForgotten === true || generations.some((own) => isSame(own, other));
+  const predatesHistory =
+    oldest && generations.length === keptGenerations && other.number < oldest.number && other.run <= oldest.run;
+  return predatesHistory === true || generations.some((own) => isSame(own, other));
 }
 
-/** The generations on the masters that a record was not made from, the newest last. */
+/** The generations on the masters that are not ancestors of the record, oldest first. */
 export const unknownGenerations = (record: ClusterRecord, replicas: readonly Replica[]): Generation[] =>
   replicas
     .flatMap(({ generation }) => (typeof generation === 'object' && !descendsFrom(record, generation) ? [generation] : []))
     .filter((one, at, all) => all.findIndex((other) => isSame(one, other)) === at)
     .sort((a, b) => a.number - b.number);
 
-/** A record as the generation after `earlier`. */
+/** Returns the record as the next generation after `earlier`. */
 export function nextGeneration(
   record: ClusterRecord,
   earlier: readonly Generation[],
@@ -46,7 +47,10 @@ export function nextGeneration(
   return { ...record, generations: [...earlier, { number, run, by: by.slice(0, 300) }].slice(-keptGenerations) };
 }
 
-/** The paths of the settings on the hosts in which two specs differ. How an operator connects, and names its secrets, is its own. */
+/**
+ * The paths of the cluster settings that differ between two specs. Ignores what is local to an operator: SSH access and secret
+ * names.
+ */
 export const settingsChanged = (was: ClusterSpec, now: ClusterSpec): string[] =>
   differencesOf(
     was,
@@ -59,7 +63,16 @@ export const settingsChanged = (was: ClusterSpec, now: ClusterSpec): string[] =>
 /** Whether two records differ in something that another copy of the workspace must know. */
 export function differ(a: ClusterRecord | undefined, b: ClusterRecord | undefined): boolean {
   if (a === undefined || b === undefined) return a !== b;
-  const shared = ({ stage, founder, nodes, attempted = [], left = [], gone = [], restore, renewedAt }: ClusterRecord): string => {
+  const sharedFields = ({
+    stage,
+    founder,
+    nodes,
+    attempted = [],
+    left = [],
+    gone = [],
+    restore,
+    renewedAt,
+  }: ClusterRecord): string => {
     const identities = nodes.map(({ name, hostname, nodeAddress, master, joined }) => [
       name,
       hostname,
@@ -70,13 +83,13 @@ export function differ(a: ClusterRecord | undefined, b: ClusterRecord | undefine
     return JSON.stringify([stage, founder, identities, attempted.length, left.toSorted(), gone, restore?.ordered, renewedAt]);
   };
   return (
-    shared(a) !== shared(b) ||
+    sharedFields(a) !== sharedFields(b) ||
     a.spec.kubernetes.version !== b.spec.kubernetes.version ||
     settingsChanged(a.spec, b.spec).length > 0
   );
 }
 
-/** The Kubernetes nodes that a record lacks. */
+/** The Kubernetes nodes that are missing from a record. */
 export function unrecordedNodes({ nodes }: ClusterRecord, { hosts }: Observed): string[] {
   const known = new Set(nodes.map(({ hostname }) => hostname));
   const live = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []));
@@ -105,8 +118,8 @@ export function appliedElsewhere(
 }
 
 /**
- * Whether only the list of nodes can tell that a record is stale: the first release left nothing on the masters. Otherwise a worker that
- * the record lacks has joined with a token, and is not Barque's.
+ * Whether neither side has version data, as with the first release, which stored nothing on the masters. Then only the node list
+ * can reveal a stale record. Otherwise an unrecorded worker has joined with a token, and Barque does not manage it.
  */
 export const isUnvouched = (record: ClusterRecord, replicas: readonly Replica[]): boolean =>
   record.generations === undefined && replicas.every(({ generation, applied }) => !generation && !applied);
@@ -136,8 +149,8 @@ function unrecordedMembers({ nodes }: ClusterRecord, { hosts }: Observed): Probl
 }
 
 /**
- * Why the record must not change now. While etcd has a quorum, a majority of its voters must be reached: any two majorities share a
- * master, so no change of another copy goes unseen.
+ * Why the record must not change now. While etcd has a quorum, a majority of its voters must be reachable: any two majorities
+ * share a master, so a change by another copy cannot be missed.
  */
 export function unsafeToChange(record: ClusterRecord, observed: Observed): Problem[] {
   const { hosts } = observed;

@@ -49,6 +49,6 @@ export type HealthReport = z.infer<typeof healthReport>;
 export const faultsIn = ({ findings }: Pick<HealthReport, 'findings'>): HealthFinding[] =>
   findings.filter(({ severity }) => severity !== 'advice');
 
-/** One answer for several: no if any is, and yes only if all are. */
+/** Three-valued AND: no if any answer is no, and yes only if all are yes. */
 export const allOf = (answers: readonly Answer[]): Answer =>
   answers.includes('no') ? 'no' : answers.includes('unknown') ? 'unknown' : 'yes';

@@ -8,7 +8,7 @@ const node = JSON.stringify({ status: { conditions: [ready], nodeInfo } });
 const list = (...items: unknown[]) => JSON.stringify({ items });
 const metadata = { name: 'coredns-1', namespace: 'kube-system' };
 
-test('a pod that restarts shows why, and events come newest first', () => {
+test('shows why a pod restarts, and lists events newest first', () => {
   const containerStatuses = [
     { restartCount: 1, state: { running: {} } },
     { restartCount: 6, state: { waiting: { reason: 'CrashLoopBackOff' } } },
@@ -28,13 +28,13 @@ test('a pod that restarts shows why, and events come newest first', () => {
   });
 });
 
-test('a query that failed does not look like a node without pods or events', () => {
+test('distinguishes a failed query from a node without pods or events', () => {
   expect(nodeDetailsOf([node, list(), ''])).toBeUndefined();
   expect(nodeDetailsOf([node, '{"items":[', list()])).toBeUndefined();
   expect(nodeDetailsOf([node, list(), list()])).toMatchObject({ pods: [], events: [] });
 });
 
-test('any values are read without an exception, and the result is bounded', () => {
+test('parses arbitrary values without throwing, and bounds the result', () => {
   const any = fc.oneof(fc.jsonValue({ maxDepth: 2 }), fc.constant('x'.repeat(5000)));
   const event = fc.record({ type: any, reason: any, message: any, count: any, lastTimestamp: any });
   fc.assert(

@@ -3,18 +3,21 @@ import { atMost, said } from '../model/said.ts';
 import { jsonIn } from '../model/text/json.ts';
 import type { HostLayout } from '../model/host-layout.ts';
 
-/** The most pods and events that are shown of a node. */
-const most = 100;
+/** The maximum number of pods and events shown for a node. */
+const maxItems = 100;
 
-/** What Kubernetes says of a node. */
+/** What Kubernetes reports about a node. */
 export const nodeDetails = z.strictObject({
   system: z.strictObject({ os: said(), kernel: said(), runtime: said() }),
-  conditions: atMost(most, z.strictObject({ type: said(), status: said(), message: said(500) })),
-  /** Of the cluster's own namespaces. */
-  pods: atMost(most, z.strictObject({ name: said(), namespace: said(), state: said(), ready: z.boolean(), restarts: z.int() })),
-  /** About the node itself, newest first. */
+  conditions: atMost(maxItems, z.strictObject({ type: said(), status: said(), message: said(500) })),
+  /** The node's pods in the system namespaces. */
+  pods: atMost(
+    maxItems,
+    z.strictObject({ name: said(), namespace: said(), state: said(), ready: z.boolean(), restarts: z.int() }),
+  ),
+  /** The events of the Node object, newest first. */
   events: atMost(
-    most,
+    maxItems,
     z.strictObject({ at: z.number().optional(), isWarning: z.boolean(), reason: said(), message: said(500), count: z.int() }),
   ),
 });
@@ -29,7 +32,7 @@ export const nodeQueries = (hostname: string, namespaces: readonly string[]): st
   ].map((what) => ['get', ...what, '--output', 'json']);
 
 const text = z.string().catch('');
-const count = (unless: number) => z.int().min(0).catch(unless);
+const count = (fallback: number) => z.int().min(0).catch(fallback);
 const conditions = z.array(z.object({ type: text, status: text, message: text })).catch([]);
 const node = z.object({
   status: z.object({ conditions, nodeInfo: z.object({ osImage: text, kernelVersion: text, containerRuntimeVersion: text }) }),
@@ -44,13 +47,13 @@ const pod = z.object({
   status: z.object({ phase: text, conditions, containerStatuses: z.array(container).catch([]) }),
 });
 
-const itemsIn = <T>(answer: string, item: z.ZodType<T>): T[] | undefined =>
+const parseItems = <T>(answer: string, item: z.ZodType<T>): T[] | undefined =>
   z.object({ items: z.array(item) }).safeParse(jsonIn(answer)).data?.items;
 
-/** Parses the answers to `nodeQueries`; undefined if one of them is unusable, since an unknown must not look like an empty list. */
-export function nodeDetailsOf([ofNode = '', ofEvents = '', ...ofPods]: readonly string[]): NodeDetails | undefined {
-  const status = node.safeParse(jsonIn(ofNode)).data?.status;
-  const [events, pods] = [itemsIn(ofEvents, event), ofPods.map((answer) => itemsIn(answer, pod))];
+/** Parses the outputs of `nodeQueries`; undefined if any is unusable, so that a failed query does not look like an empty list. */
+export function nodeDetailsOf([nodeJson = '', eventsJson = '', ...podListsJson]: readonly string[]): NodeDetails | undefined {
+  const status = node.safeParse(jsonIn(nodeJson)).data?.status;
+  const [events, pods] = [parseItems(eventsJson, event), podListsJson.map((answer) => parseItems(answer, pod))];
   if (status === undefined || events === undefined || !pods.every((found) => found !== undefined)) return undefined;
   const { osImage, kernelVersion, containerRuntimeVersion } = status.nodeInfo;
   return nodeDetails.parse({
@@ -59,7 +62,7 @@ export function nodeDetailsOf([ofNode = '', ofEvents = '', ...ofPods]: readonly 
     pods: pods.flat().map(({ metadata, status: { phase, conditions: own, containerStatuses } }) => ({
       ...metadata,
       state: containerStatuses.flatMap(({ state }) => state.waiting?.reason ?? [])[0] ?? phase,
-      ready: own.some(({ type, status: holds }) => type === 'Ready' && holds === 'True'),
+      ready: own.some(({ type, status: conditionStatus }) => type === 'Ready' && conditionStatus === 'True'),
       restarts: Math.min(
         1e9,
         containerStatuses.reduce((sum, { restartCount }) => sum + restartCount, 0),
@@ -80,7 +83,7 @@ export type ServiceLog = (typeof serviceLogs)[number];
 /** How many of a log's last lines are read. */
 export const logLines = 300;
 
-/** The command that prints the end of a log. Those of static pods are read from the kubelet's files, which needs no API server. */
+/** The command that prints the tail of a log. Static pod logs are read from the kubelet's files, which needs no API server. */
 export function logQuery(layout: HostLayout, service: ServiceLog, isStacked: boolean): string[] {
   const journal = (...which: string[]) => [
     'journalctl',
@@ -91,7 +94,7 @@ export function logQuery(layout: HostLayout, service: ServiceLog, isStacked: boo
     '--output',
     'short-iso',
   ];
-  const ofPod = [
+  const podLogCommand = [
     'find',
     '/var/log/containers/',
     '-name',
@@ -107,8 +110,8 @@ export function logQuery(layout: HostLayout, service: ServiceLog, isStacked: boo
   return {
     kubelet: journal('--unit', layout.kubeletUnit),
     containerd: journal('--unit', layout.containerdUnit),
-    etcd: isStacked ? ofPod : journal('--unit', layout.etcdUnit),
-    'kube-apiserver': ofPod,
+    etcd: isStacked ? podLogCommand : journal('--unit', layout.etcdUnit),
+    'kube-apiserver': podLogCommand,
     kernel: journal('--dmesg'),
   }[service];
 }

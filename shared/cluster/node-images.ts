@@ -14,21 +14,21 @@ export const nodeImagesQuery = (layout: HostLayout): string[] => [
 ];
 
 /** A kubelet reports only its largest images (`nodeStatusMaxImages`). */
-const mostReported = 50;
+const maxReportedImages = 50;
 
 export interface NodeImages {
   readonly name: string;
   /** Neither cordoned nor tainted. */
   readonly takesPods: boolean;
-  /** Undefined if it may have others too. */
+  /** Undefined if the reported list may be incomplete. */
   readonly images: ReadonlySet<string> | undefined;
 }
 
-export const nodeImagesIn = (answer: string): NodeImages[] =>
-  answer.split('\n').flatMap((line) => {
+export const nodeImagesIn = (output: string): NodeImages[] =>
+  output.split('\n').flatMap((line) => {
     const [name = '', effects = '', sizes = '', names] = line.split('\t');
     if (names === undefined) return [];
-    const isComplete = sizes !== '' && sizes.split(' ').length < mostReported;
+    const isComplete = sizes !== '' && sizes.split(' ').length < maxReportedImages;
     return [
       { name, takesPods: !/\bNo(Schedule|Execute)\b/.test(effects), images: isComplete ? new Set(names.split(' ')) : undefined },
     ];
@@ -50,9 +50,9 @@ const pods = z.object({
 });
 
 /**
- * The images that evicted pods need and no other node has. Pods that are bound to their node wait for it, and need none.
- * @param podsJson `kubectl get pods -o json` of the node
- * @param evicted the pods that count, and `localClaims` the claims whose volumes are on the node; both as `namespace/name`
+ * The images that evicted pods need and no other node has. Ignores pods pinned to the node, which wait for it.
+ * @param podsJson `kubectl get pods -o json` for the node
+ * @param evicted the pods to consider, and `localClaims` the claims with volumes on the node; both as `namespace/name`
  */
 export function imagesOnlyOn(
   hostname: string,

@@ -2,29 +2,32 @@ import { type Problem, problem } from '../problems/problem.ts';
 import { digestAnnotation, fieldManager } from '../plan/resources/manifest.ts';
 import type { KubernetesObject } from '../model/text/kubernetes-yaml.ts';
 
-// Facts: https://kubernetes.io/docs/reference/using-api/server-side-apply/, https://kubernetes.io/docs/concepts/storage/storage-classes/#default-storageclass
+// Sources: https://kubernetes.io/docs/reference/using-api/server-side-apply/, https://kubernetes.io/docs/concepts/storage/storage-classes/#default-storageclass
 
-/** An object that a cluster has. */
+/** An object that exists in a cluster. */
 export interface ExistingObject {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
-  /** Whether Barque or its runbook applied it, or a person has handed it over. */
+  /** Whether Barque or its runbook applied it, or the operator has transferred it to Barque. */
   readonly isOwn: boolean;
   /** Whether it is a class that is marked as the default. */
   readonly isDefault: boolean;
 }
 
-const ofKubeadm = ['coredns', 'kube-dns', 'kube-proxy', 'kubeadm-config', 'kubelet-config'];
+const kubeadmObjects = ['coredns', 'kube-dns', 'kube-proxy', 'kubeadm-config', 'kubelet-config'];
 
-/** Whether a manifest may change an object whoever made it: a namespace, and what kubeadm or Kubernetes put into every cluster. */
+/**
+ * Whether a manifest may change an object regardless of its owner: namespaces, and what kubeadm or Kubernetes creates in every
+ * cluster.
+ */
 export const isShared = ({ kind, metadata: { name, namespace } }: KubernetesObject): boolean =>
   kind === 'Namespace' ||
   (kind === 'ServiceAccount' && name === 'default') ||
   name === 'system:coredns' ||
-  (namespace === 'kube-system' && ofKubeadm.includes(name));
+  (namespace === 'kube-system' && kubeadmObjects.includes(name));
 
-const defaultMarks = [
+const defaultClassAnnotations = [
   'storageclass.kubernetes.io/is-default-class',
   'storageclass.beta.kubernetes.io/is-default-class',
   'ingressclass.kubernetes.io/is-default-class',
@@ -32,7 +35,8 @@ const defaultMarks = [
 
 /** Whether an object is to be the default StorageClass or IngressClass. */
 export const isDefaultClass = ({ kind, metadata }: KubernetesObject): boolean =>
-  ['StorageClass', 'IngressClass'].includes(kind) && defaultMarks.some((mark) => metadata.annotations?.[mark] === 'true');
+  ['StorageClass', 'IngressClass'].includes(kind) &&
+  defaultClassAnnotations.some((key) => metadata.annotations?.[key] === 'true');
 
 /** The type of an object for kubectl. It has no version: the cluster may serve another. */
 export const typeOf = ({ kind, apiVersion }: KubernetesObject): string =>
@@ -41,13 +45,13 @@ export const typeOf = ({ kind, apiVersion }: KubernetesObject): string =>
 const annotation = (key: string): string => `{.metadata.annotations.${key.replaceAll('.', '\\.')}}`;
 const fields = [
   ...['{.kind}', '{.metadata.namespace}', '{.metadata.name}', annotation(digestAnnotation)],
-  ...['{.metadata.managedFields[*].manager}', defaultMarks.map(annotation).join('{" "}')],
+  ...['{.metadata.managedFields[*].manager}', defaultClassAnnotations.map(annotation).join('{" "}')],
 ];
 const line = `${fields.join('{"\\t"}')}{"\\n"}`;
 /** kubectl prints one object as it is, and several in a List. */
 const output = ['-o', `jsonpath=${line}{range .items[*]}${line}{end}`];
 
-/** Prints those of these objects that exist. They must be of one namespace. */
+/** Prints the given objects if they exist. All must be in one namespace. */
 export function objectsQuery(objects: readonly KubernetesObject[]): string[] {
   const namespace = objects[0]?.metadata.namespace ?? '';
   const names = objects.map((object) => `${typeOf(object)}/${object.metadata.name}`);
@@ -57,56 +61,57 @@ export function objectsQuery(objects: readonly KubernetesObject[]): string[] {
 /** Prints all classes of a type. */
 export const classesQuery = (type: string): string[] => ['get', ...output, '--', type];
 
-/** The objects in an answer to one of these queries; undefined if a line cannot be read. */
+/** Parses the output of `objectsQuery` or `classesQuery`; undefined if a line is unreadable. */
 export function existingIn(answer: string): ExistingObject[] | undefined {
   const rows = answer.split('\n').flatMap((row) => (row === '' ? [] : [row.split('\t')]));
   if (rows.some(({ length }) => length !== fields.length)) return undefined;
   return rows
     .filter(([, , name]) => name !== '')
-    .map(([kind = '', namespace = '', name = '', digest, managers = '', marks = '']) => ({
-      ...{ kind: plain(kind), namespace: plain(namespace), name: plain(name) },
+    .map(([kind = '', namespace = '', name = '', digest, managers = '', defaultFlags = '']) => ({
+      ...{ kind: sanitize(kind), namespace: sanitize(namespace), name: sanitize(name) },
       isOwn: digest !== '' || managers.split(' ').includes(fieldManager),
-      isDefault: marks.split(' ').includes('true'),
+      isDefault: defaultFlags.split(' ').includes('true'),
     }));
 }
 
-const plain = (said: string): string => said.slice(0, 253).replaceAll(/[^\w.:@-]/g, '?');
+const sanitize = (text: string): string => text.slice(0, 253).replaceAll(/[^\w.:@-]/g, '?');
 
 /**
- * The kind that kubectl has not found, if that is why it failed and the cluster has no such objects therefore. It says the same when it could
- * not read the list of an API group.
+ * The kind that the cluster does not define, if kubectl failed for that reason; then no such objects exist. kubectl prints the
+ * same error when API discovery fails, which does not count.
  */
 export function undefinedKindIn(errors: string, objects: readonly KubernetesObject[]): string | undefined {
   const [, kind] = /the server doesn't have a resource type "(\w+)"/.exec(errors) ?? [];
   const versions = objects.filter((object) => object.kind === kind).map(({ apiVersion }) => apiVersion.replace(/\/.*/, '/'));
-  const isUnread = errors.includes('API group list') || versions.some((one) => errors.includes(`resource list for ${one}`));
-  return versions.length === 0 || isUnread ? undefined : kind;
+  const hasDiscoveryFailed =
+    errors.includes('API group list') || versions.some((one) => errors.includes(`resource list for ${one}`));
+  return versions.length === 0 || hasDiscoveryFailed ? undefined : kind;
 }
 
-/** What a cluster has of the objects that are to be applied, and its classes of the kinds of which one is to be the default. */
+/** The objects to be applied that already exist, and the existing classes of each kind that gets a default class. */
 export interface Existing {
   readonly objects: readonly ExistingObject[];
   readonly classes: readonly ExistingObject[];
 }
 
-/** How many objects a problem names. */
-const NAMED = 30;
+/** The maximum number of objects that a problem lists. */
+const MAX_LISTED = 30;
 
-/** Why these objects must not be applied: they would replace those of others, or add a second default class. */
+/** Why these objects must not be applied: they would overwrite objects of another owner, or add a second default class. */
 export function conflictsOf(wanted: readonly KubernetesObject[], { objects, classes }: Existing): Problem[] {
   const foreign = objects
     .filter(({ isOwn }) => !isOwn)
     .map(({ kind, namespace, name }) => `${kind}/${name}${namespace === '' ? '' : ` (${namespace})`}`);
   const defaults = wanted.filter(isDefaultClass);
-  const seconds = [...new Set(defaults.map(({ kind }) => kind))].flatMap((kind): Problem[] => {
-    const namesIn = (some: readonly KubernetesObject[]) =>
-      some.filter((one) => one.kind === kind).map((one) => one.metadata.name);
+  const secondDefaults = [...new Set(defaults.map(({ kind }) => kind))].flatMap((kind): Problem[] => {
+    const namesIn = (list: readonly KubernetesObject[]) =>
+      list.filter((one) => one.kind === kind).map((one) => one.metadata.name);
     const present = classes.filter((one) => one.kind === kind && one.isDefault).map(({ name }) => name);
     const names = [...new Set([...present.filter((name) => !namesIn(wanted).includes(name)), ...namesIn(defaults)])];
-    // two that are defaults already are the site's decision
+    // two existing defaults are the site's own choice
     const isNew = names.some((name) => !present.includes(name));
-    return names.length > 1 && isNew ? [problem('manifest.second-default', { kind, names: names.slice(-NAMED) })] : [];
+    return names.length > 1 && isNew ? [problem('manifest.second-default', { kind, names: names.slice(-MAX_LISTED) })] : [];
   });
-  const notOwned = problem('manifest.not-owned', { objects: foreign.slice(0, NAMED), count: foreign.length });
-  return [...(foreign.length > 0 ? [notOwned] : []), ...seconds];
+  const notOwned = problem('manifest.not-owned', { objects: foreign.slice(0, MAX_LISTED), count: foreign.length });
+  return [...(foreign.length > 0 ? [notOwned] : []), ...secondDefaults];
 }

@@ -6,19 +6,19 @@ import { pendingChanges, permanentSettings } from './pending.ts';
 const spec = specOf();
 const record = recordFor(spec);
 
-test('nothing is pending for the applied spec, nor for another login', () => {
+test('reports no pending change for the applied spec, or for another SSH user', () => {
   expect(pendingChanges(spec, record)).toEqual([]);
   expect(pendingChanges({ ...spec, access: { ...spec.access, user: 'ops' } }, record)).toEqual([]);
 });
 
-test('a new row is a node to add, and a deleted row is missing', () => {
+test('reports nodes that were added to or deleted from the spec', () => {
   expect(pendingChanges(specOf({ workers: 2 }), record)).toEqual([
     { kind: 'add-node', node: 'w2', address: '10.1.0.3', roles: ['worker'] },
   ]);
   expect(pendingChanges(specOf({ workers: 0 }), record)).toEqual([{ kind: 'missing-row', node: 'w1' }]);
 });
 
-test('a setting has its value before and after, and says whether an apply can change it', () => {
+test('reports a setting’s old and new value, and whether an apply can change it', () => {
   const validity = { ...spec.certificates.validity, leaves: 90 };
   const wanted = {
     ...spec,

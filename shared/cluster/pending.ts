@@ -6,10 +6,10 @@ import { changedSettings, type Scope } from './changes.ts';
 import { withFrozenDefaults } from './frozen-defaults.ts';
 import { type ClusterRecord, joiningIn } from './record.ts';
 
-/** One difference between the wanted spec and the cluster. */
+/** One difference between the desired spec and the cluster. */
 export const pendingChange = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.literal('add-node'), node: z.string(), address: z.string(), roles: z.array(z.string()) }),
-  /** A row was deleted. An apply refuses that: a node leaves only by its own operation. */
+  /** A node was deleted from the spec. An apply refuses that: only `node remove` removes nodes. */
   z.strictObject({ kind: z.literal('missing-row'), node: z.string() }),
   z.strictObject({
     kind: z.literal('setting'),
@@ -22,7 +22,10 @@ export const pendingChange = z.discriminatedUnion('kind', [
 ]);
 export type PendingChange = z.infer<typeof pendingChange>;
 
-/** What an apply of this spec is asked to do. Logins and SSH addresses are in use at once, so they are never pending. Pure. */
+/**
+ * The changes that applying this spec would request. Logins and SSH addresses take effect at once, so they are never pending.
+ * Pure.
+ */
 export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): PendingChange[] {
   const spec = withFrozenDefaults(wanted, record);
   const joining = new Set(joiningIn(spec, record));
@@ -41,15 +44,15 @@ export function pendingChanges(wanted: ClusterSpec, record: ClusterRecord): Pend
       .map(({ name }): PendingChange => ({ kind: 'missing-row', node: name })),
     ...changedSettings(spec, record).flatMap((difference): PendingChange[] => {
       const { path, node, was, wanted: value } = difference;
-      const how = changeableOf(difference);
-      if (how === 'operators-own') return [];
-      const own = node === undefined ? path : path.slice(`nodes.${node}.`.length);
-      return [{ kind: 'setting', path: own, node, was, wanted: value, applicable: isFollowed(how) }];
+      const mutability = changeableOf(difference);
+      if (mutability === 'operators-own') return [];
+      const relativePath = node === undefined ? path : path.slice(`nodes.${node}.`.length);
+      return [{ kind: 'setting', path: relativePath, node, was, wanted: value, applicable: isFollowed(mutability) }];
     }),
   ];
 }
 
-/** The scope of an apply as far as it follows from the record, for preflight checks before the cluster is asked. */
+/** The scope of an apply as derived from the record alone, for preflight checks before the cluster is queried. */
 export function expectedScope(spec: ClusterSpec, record: ClusterRecord): Scope {
   const changed = new Set(changedSettings(spec, record).map(changeableOf));
   const none = new Set<never>();

@@ -1,15 +1,15 @@
 const label = 'pod-security.kubernetes.io/enforce';
 
 /**
- * Asks which pods the level `baseline` would refuse, in namespaces without a level of their own. Changes nothing.
+ * Lists the pods that the Pod Security level `baseline` would reject, in namespaces without a level of their own. A dry run.
  * https://kubernetes.io/docs/tasks/configure-pod-container/enforce-standards-namespace-labels/
  */
 export const baselineQuery = ['label', 'namespaces', '--dry-run=server', `--selector=!${label}`, `${label}=baseline`] as const;
 
-/** The namespaces with such pods; `unknown` if the cluster did not tell. */
+/** The namespaces with pods that violate `baseline`; `unknown` if the query failed. */
 export type BeyondBaseline = readonly string[] | 'unknown';
 
-/** Reads kubectl's answer to `baselineQuery`. */
+/** Parses kubectl's output of `baselineQuery`. */
 export function beyondBaselineIn(answer: { readonly status: number; readonly errors: string } | undefined): BeyondBaseline {
   if (answer?.status !== 0 || /only checked against|failed to list pods/.test(answer.errors)) return 'unknown';
   const warnings = answer.errors.matchAll(/existing pods in namespace "([a-z0-9-]{1,63})" violate/g);

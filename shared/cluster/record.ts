@@ -3,7 +3,7 @@ import { nodeIdentity, type NodeIdentity } from '../model/identity.ts';
 import { address, hostname } from '../model/scalars.ts';
 import { clusterSpec, type ClusterSpec } from '../spec/cluster-spec.ts';
 
-/** The latest state that was seen of a cluster. Older data must never replace it. */
+/** The last observed state of a cluster. Older data must never replace it. */
 export const lastSeen = z.strictObject({
   /** The uid of the namespace kube-system. */
   uid: z.string().max(300),
@@ -23,7 +23,7 @@ export const generation = z.object({
 });
 export type Generation = z.infer<typeof generation>;
 
-/** How many generations a record remembers. */
+/** How many generations a record stores. */
 export const keptGenerations = 100;
 
 export const recordSchema = 'barque-cluster-record/v2';
@@ -31,28 +31,31 @@ export const recordSchema = 'barque-cluster-record/v2';
 /**
  * What this workspace knows of its cluster (`cluster-record.json`).
  * - `preparing`: `kubeadm init` was not started yet, so every setting can still be corrected.
- * - `founding`: it was started; from here on the cluster may have data.
- * - `standing`: a run finished successfully.
+ * - `founding`: bootstrap has started, so the cluster may have data.
+ * - `standing`: a deployment has finished; the cluster is running.
  */
 export const clusterRecord = z.strictObject({
-  /** v1 lacks `generations`, `restore` and `renewedAt`. It is written as v2 when it is next stored. */
+  /** v1 has no `generations`, `restore` and `renewedAt`. It is converted to v2 when it is next saved. */
   schema: z.enum(['barque-cluster-record/v1', recordSchema]),
-  /** Those that it was made from, and last its own. */
+  /** The record's ancestors, followed by its own generation. */
   generations: z.array(generation).min(1).max(keptGenerations).optional(),
   stage: z.enum(['preparing', 'founding', 'standing']),
-  /** The master that the cluster was created on, by its name in the spec. */
+  /** The master that the cluster was bootstrapped on, by its name in the spec. */
   founder: hostname,
-  /** In the order in which they joined. The order of masters does not change when rows of the spec are moved. */
+  /** The nodes in join order, so that reordering the spec does not reorder the masters. */
   nodes: z.array(nodeIdentity).min(1),
   /** The complete spec, with all defaults, as it was last applied. */
   spec: clusterSpec,
   /** Specs that later runs began to apply to the existing nodes and did not finish: parts of them may be in place. */
   attempted: z.array(clusterSpec).optional(),
-  /** The steps that were skipped by somebody's decision: the next apply tries them again. */
+  /** The steps that the operator skipped. The next apply retries them. */
   left: z.array(z.string().max(300)).max(20_000).optional(),
-  /** Addresses of masters and endpoint hosts that were removed while they were off: they may come back, and must hear then who has the endpoint. */
+  /**
+   * Addresses of masters and endpoint hosts that were removed while powered off. They may return, and must then learn which host
+   * holds the endpoint.
+   */
   gone: z.array(address).max(100).optional(),
-  /** The latest restore that was begun, by its request's `ordered`, and the revision that etcd starts with after it. */
+  /** The latest restore that was started: its request time (`ordered`), and the revision that etcd starts with afterwards. */
   restore: z.strictObject({ ordered: z.string().max(40), revision: lastSeen.shape.revision }).optional(),
   /** When a renewal last began or ended, in ms since the epoch. Other copies of the workspace have older certificates. */
   renewedAt: z.int().optional(),
@@ -60,7 +63,10 @@ export const clusterRecord = z.strictObject({
 });
 export type ClusterRecord = z.infer<typeof clusterRecord>;
 
-/** Whether data are those of an earlier cluster of the same workspace. @param kubeSystem the uid of the namespace kube-system in them, if known */
+/**
+ * Whether data comes from a previous cluster of the same workspace.
+ * @param kubeSystem the uid of the kube-system namespace in that data, if known
+ */
 export const isOfFormer = (kubeSystem: string | undefined, { seen }: Pick<ClusterRecord, 'seen'>): boolean =>
   kubeSystem !== undefined && seen !== undefined && kubeSystem !== seen.uid;
 
@@ -71,14 +77,14 @@ export const specsIn = (record: ClusterRecord | undefined): ClusterSpec[] =>
 export const identityOf = (record: Pick<ClusterRecord, 'nodes'> | undefined, name: string): NodeIdentity | undefined =>
   record?.nodes.find((node) => node.name === name);
 
-/** The rows of a spec in the order in which the nodes joined; rows without a node come last. */
+/** Sorts the nodes of a spec in join order; nodes that are not in the record come last. */
 export function inRecordedOrder<T extends { readonly name: string }>(
   rows: readonly T[],
   record: Pick<ClusterRecord, 'nodes' | 'founder'> | undefined,
 ): T[] {
   if (record === undefined) return [...rows];
-  const place = new Map(record.nodes.map((node, at) => [node.name, at]));
-  const at = ({ name }: T) => (name === record.founder ? -1 : (place.get(name) ?? record.nodes.length));
+  const positions = new Map(record.nodes.map((node, at) => [node.name, at]));
+  const at = ({ name }: T) => (name === record.founder ? -1 : (positions.get(name) ?? record.nodes.length));
   return [...rows].sort((a, b) => at(a) - at(b));
 }
 

@@ -3,13 +3,13 @@ import { readReference, referenceName } from '../bundle/reference.ts';
 
 const pod = '.spec.template.spec';
 
-/** Asks for the images of all DaemonSets. */
+/** Lists the images of all DaemonSets. */
 export const daemonSetImagesQuery = [
   ...['get', 'daemonsets', '--all-namespaces', '-o'],
   `jsonpath={range .items[*]}{${pod}.initContainers[*].image}{" "}{${pod}.containers[*].image}{"\\n"}{end}`,
 ] as const;
 
-/** The full names of the images in an answer to `daemonSetImagesQuery`, each once. */
+/** Parses the output of `daemonSetImagesQuery` into distinct, fully qualified image names. */
 export function runningImagesIn(answer: string): string[] {
   const names = new Set(answer.split(/\s+/).filter((name) => name !== '' && name.length <= 300));
   const found = [...names].slice(0, 500).flatMap((name) => {

@@ -17,29 +17,29 @@ export interface SiteNode extends NamedNode {
   readonly identity: NodeIdentity | undefined;
 }
 
-/** One of the endpoint's own hosts, or a former one. It is no node, and has no role. */
+/** A current or former host that only serves the endpoint. It is not a node, and has no role. */
 export interface EndpointHost extends SiteNode {
-  /** What the probe that its endpoint declares printed; undefined if the probe failed. */
+  /** The output of the probe that the endpoint declares; undefined if the probe failed. */
   readonly probeOutput: string | undefined;
 }
 
 /** What is known of a site before there is a bundle for it, and before the masters are chosen. */
 export interface SurveyedSite {
   readonly spec: ClusterSpec;
-  /** The cluster's uid: that of the workspace, with which every node is marked. */
+  /** The cluster's uid: the workspace's, which is in the marker file on every node. */
   readonly cluster: string;
   readonly nodes: readonly SiteNode[];
   /** The nodes of the control plane, in the spec's order. */
   readonly masters: readonly SiteNode[];
-  /** Existing nodes whose hosts were not reached; only their recorded identities are known. */
+  /** Existing nodes whose hosts are unreachable; only their recorded identities are known. */
   readonly away: readonly NamedNode[];
   /** The endpoint hosts of this spec and of earlier ones that were reached; absent unless the operation connects to them. */
   readonly endpointHosts?: readonly EndpointHost[] | undefined;
-  /** Addresses of masters and endpoint hosts that were removed while they were off. */
+  /** Addresses of masters and endpoint hosts that were removed while powered off. */
   readonly gone?: readonly string[] | undefined;
   /** The spec that the cluster runs with; absent until a deployment has finished. */
   readonly deployed?: ClusterSpec;
-  /** The names of its nodes, and of those that have begun to join; absent until then too. */
+  /** The names of its nodes, including those that have started to join; also absent until a deployment has finished. */
   readonly members?: ReadonlySet<string>;
 }
 
@@ -50,21 +50,23 @@ export interface Site extends SurveyedSite {
   readonly workers: readonly SiteNode[];
   /** The public SSH key of each node by its name, if the nodes should trust each other: `ecdsa-sha2-nistp256 AAAA…`. */
   readonly trust?: ReadonlyMap<string, string> | undefined;
-  /** The master on which the cluster is created; on an existing cluster, a master that answers. */
+  /** The master that bootstraps the cluster; on an existing cluster, a master that answers. */
   readonly first: SiteNode;
-  /** The master that the cluster was created on, also while it does not answer: the others may take their time from it. */
+  /** The master that the cluster was bootstrapped on, even while it is unreachable: it may be the others' time source. */
   readonly founder: Pick<NamedNode, 'name' | 'nodeAddress'>;
   /** The purpose of the plan. */
   readonly scope: Scope;
-  /** What the operator multiplies time limits by; the plan needs it for those of kubeadm. */
+  /** The operator's timeout multiplier; the plan applies it to kubeadm's timeouts. */
   readonly timeoutFactor?: number | undefined;
   /** The images of an existing cluster's DaemonSets, if nodes join it. */
   readonly running?: readonly string[] | undefined;
-  /** Where an existing cluster has pods that need privileges, if it is to get strict hardening. */
+  /**
+   * The namespaces with pods that violate the `baseline` Pod Security level, if an existing cluster switches to strict hardening.
+   */
   readonly beyondBaseline?: BeyondBaseline | undefined;
   /** The specs that were applied or begun before: parts of them may be in place. */
   readonly formerly: readonly ClusterSpec[];
-  /** For a cluster that is created anew, the specs of the workspace's backups: a restore needs their settings. */
+  /** For a cluster that is being recreated, the specs of the workspace's backups: a restore needs their settings. */
   readonly backedUp?: readonly ClusterSpec[];
 }
 
@@ -76,30 +78,30 @@ export interface KnownCluster {
   readonly first?: string | undefined;
 }
 
-const fromTheBeginning: Scope = { kind: 'create', founded: false, serving: new Set() };
+const newClusterScope: Scope = { kind: 'create', founded: false, serving: new Set() };
 
 /**
  * The recorded identity of a node. Undefined until `kubeadm init` was started, because everything can be corrected before that.
  */
-const settled = (record: ClusterRecord | undefined, name: string): NodeIdentity | undefined =>
+const recordedIdentity = (record: ClusterRecord | undefined, name: string): NodeIdentity | undefined =>
   record === undefined || record.stage === 'preparing' ? undefined : identityOf(record, name);
 
 /** The recorded name, else the one in the spec, else the host's own. */
-const named = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdentity | undefined, found: string): NamedNode => {
+const resolveNamedNode = (spec: ClusterSpec, node: NodeSpec, identity: NodeIdentity | undefined, found: string): NamedNode => {
   const resolved = resolveNode(spec, node);
   return identity === undefined ? withHostname(resolved, found) : { ...resolved, hostname: identity.hostname };
 };
 
 export function siteNode(spec: ClusterSpec, node: NodeSpec, facts: HostFacts, record?: ClusterRecord): SiteNode {
-  const identity = settled(record, node.name);
-  const own = named(spec, node, identity, facts.hostname);
-  const here = ({ address }: { address: string }) => address === own.nodeAddress;
-  const nic = facts.cards.find((c) => c.addresses.some(here));
+  const identity = recordedIdentity(record, node.name);
+  const own = resolveNamedNode(spec, node, identity, facts.hostname);
+  const isNodeAddress = ({ address }: { address: string }) => address === own.nodeAddress;
+  const nic = facts.cards.find((c) => c.addresses.some(isNodeAddress));
   return {
     ...own,
     facts,
     card: nic,
-    prefix: nic?.addresses.find(here)?.prefix ?? 32,
+    prefix: nic?.addresses.find(isNodeAddress)?.prefix ?? 32,
     identity: identity?.joined === true ? identity : undefined,
   };
 }
@@ -133,14 +135,16 @@ export function siteOf(
   cluster: string,
   facts: ReadonlyMap<string, HostFacts>,
   bundle: BundleManifest,
-  { record, scope = fromTheBeginning, first: asked }: KnownCluster = {},
+  { record, scope = newClusterScope, first: preferredMaster }: KnownCluster = {},
 ): Site {
-  const isUnreachable = ({ name }: NodeSpec) => !facts.has(name) && settled(record, name) !== undefined;
+  const isUnreachable = ({ name }: NodeSpec) => !facts.has(name) && recordedIdentity(record, name) !== undefined;
   const reached = { ...spec, nodes: spec.nodes.filter((node) => !isUnreachable(node)) };
   const surveyed = { ...surveyedSite(reached, cluster, facts, record), spec };
-  const first = surveyed.masters.find(({ name }) => name === asked) ?? surveyed.masters[0];
+  const first = surveyed.masters.find(({ name }) => name === preferredMaster) ?? surveyed.masters[0];
   if (!first) throw new Error('a spec without a master is refused when it is parsed');
-  const unreachable = spec.nodes.filter(isUnreachable).map((node) => named(spec, node, settled(record, node.name), node.name));
+  const unreachable = spec.nodes
+    .filter(isUnreachable)
+    .map((node) => resolveNamedNode(spec, node, recordedIdentity(record, node.name), node.name));
   const isBootstrapNode = ({ name }: NamedNode) => record?.stage === 'standing' && name === record.founder;
   return {
     ...surveyed,

@@ -20,12 +20,12 @@ const statusWith = (change: Readonly<Record<string, Partial<HostView>>> = {}, mo
     mounts: new Map([['m1', [{ path: '/', type: 'xfs', sizeBytes: 80e9, freeBytes: 50e9 }]]]),
     ...more,
   });
-const unreached: Partial<HostView> = { ...bare, reached: false };
+const unreachable: Partial<HostView> = { ...bare, reached: false };
 const unfinished = Object.fromEntries(masters.map((host) => [host, { completed: false }]));
-const unreachable = { problems: [problem('ssh.connection-lost', { address: '10.0.0.12', reason: 'closed' }, { host: 'm2' })] };
+const connectionLost = { problems: [problem('ssh.connection-lost', { address: '10.0.0.12', reason: 'closed' }, { host: 'm2' })] };
 
-describe('the status', () => {
-  test('tells backups of the present cluster from those of a former one, newest first', () => {
+describe('the cluster status', () => {
+  test('lists backups newest first, and flags those of a previous cluster', () => {
     const backups = [
       { name: '20260101-000000', at: 1, kubeSystem: 'uid-0' },
       { name: '20260102-000000', at: 2, kubeSystem: 'uid-1' },
@@ -40,7 +40,7 @@ describe('the status', () => {
     expect(backedUpIn(status)).toBe(2);
   });
 
-  test('of a complete cluster is good', () => {
+  test('is healthy if every component works', () => {
     const status = statusWith();
     expect(status).toMatchObject({ state: { kind: 'standing' }, vip: { holders: ['m1'] } });
     expect(status.etcd.map((member) => [member.host, member.state])).toEqual(masters.map((host) => [host, 'healthy']));
@@ -48,20 +48,20 @@ describe('the status', () => {
     expect(isHealthy(status)).toBe(true);
   });
 
-  test('of a host that was not reached is unknown, never "missing"', () => {
-    const status = statusWith({ m2: unreached }, unreachable);
+  test('reports an unreachable host as unknown, never as missing', () => {
+    const status = statusWith({ m2: unreachable }, connectionLost);
     expect(status.hosts.find(({ name }) => name === 'm2')).toMatchObject({ reached: false, belongs: 'unknown' });
     expect(status.etcd).toContainEqual({ host: 'm2', state: 'unknown' });
     expect(status.apiServers).toContainEqual({ host: 'm2', state: 'unknown' });
-    expect(statusWith(Object.fromEntries(masters.map((host) => [host, unreached]))).nodes).toBeUndefined();
+    expect(statusWith(Object.fromEntries(masters.map((host) => [host, unreachable]))).nodes).toBeUndefined();
   });
 
-  test('distinguishes a host of another cluster from one of no cluster', () => {
+  test('distinguishes a host in another cluster from a host in none', () => {
     const { hosts } = statusWith({ m2: { mark: 'another' }, m3: { mark: undefined }, w1: bare });
     expect(hosts.map(({ belongs }) => belongs)).toEqual(['here', 'elsewhere', 'elsewhere', 'nowhere']);
   });
 
-  test('distinguishes an API server that refuses from one that does not answer, and a member without a quorum from one that does not answer', () => {
+  test('distinguishes rejected credentials and lost quorum from components that do not answer', () => {
     const status = statusWith({
       m1: { api: { kind: 'refuses', said: 'x509' }, etcd: { ...memberOf('m1', masters), hasLeader: false } },
       m2: { api: { kind: 'silent', said: '' }, etcd: undefined },
@@ -70,50 +70,53 @@ describe('the status', () => {
     expect(status.etcd.map(({ state }) => state)).toEqual(['unhealthy', 'silent', 'healthy']);
   });
 
-  test('shows a joining member, whether it has started or not', () => {
+  test('shows a joining etcd member, whether it has started or not', () => {
     const listed = memberOf('m1', masters);
     const members = listed.members?.map((member) =>
       member.name === 'm3' ? { ...member, name: '', peerAddresses: ['10.0.0.13'], learner: true } : member,
     );
     const { etcd } = statusWith({ m1: { etcd: { ...listed, members } }, m3: { etcd: undefined } });
     expect(etcd[2]).toEqual({ host: 'm3', state: 'unstarted' });
-    const learning = statusWith({ m3: { etcd: { ...memberOf('m3', masters), learner: true, members: undefined } } });
-    expect(learning.etcd[2]).toMatchObject({ host: 'm3', state: 'joining' });
-    expect(isHealthy(learning)).toBe(false);
+    const withLearner = statusWith({ m3: { etcd: { ...memberOf('m3', masters), learner: true, members: undefined } } });
+    expect(withLearner.etcd[2]).toMatchObject({ host: 'm3', state: 'joining' });
+    expect(isHealthy(withLearner)).toBe(false);
   });
 
   test.each<[string, Readonly<Record<string, Partial<HostView>>>, Partial<Seen>]>([
-    ['a host was not reached', { m2: unreached }, unreachable],
-    ['nobody holds the VIP', {}, { vipHolders: [] }],
-    ['two hold the VIP', {}, { vipHolders: ['m1', 'm2'] }],
-    ['an API server is silent', { m2: { api: { kind: 'silent', said: '' } } }, {}],
-    ['a member of etcd is away', { m2: { etcd: undefined } }, {}],
-    ['a host has lost its mark', { w1: { mark: undefined, signs: [] } }, {}],
+    ['a host is unreachable', { m2: unreachable }, connectionLost],
+    ['no master holds the VIP', {}, { vipHolders: [] }],
+    ['two masters hold the VIP', {}, { vipHolders: ['m1', 'm2'] }],
+    ['an API server does not answer', { m2: { api: { kind: 'silent', said: '' } } }, {}],
+    ['an etcd member is down', { m2: { etcd: undefined } }, {}],
+    ['a host has lost its cluster marker', { w1: { mark: undefined, signs: [] } }, {}],
     ['a worker of the spec has not joined', { w1: bare }, { record: withoutWorker() }],
     ['the deployment is not finished', unfinished, { record: recordFor(spec, 'founding') }],
-  ])('is not good if %s', (_, change, more) => {
+  ])('is unhealthy if %s', (_, change, more) => {
     expect(isHealthy(statusWith(change, more))).toBe(false);
   });
 });
 
-describe('the space of etcd', () => {
+describe('the status of etcd’s database', () => {
   const onMembers = (change: Partial<EtcdView>, more: Partial<HostView> = {}) =>
     Object.fromEntries(masters.map((host) => [host, { etcd: { ...memberOf(host, masters), ...change }, ...more }]));
 
-  test.each<Partial<HostView>>([{}, { api: { kind: 'silent', said: '' } }])('is the named cause under NOSPACE: %j', (api) => {
-    const status = statusWith(onMembers({ alarms: ['NOSPACE'] }, api));
-    expect([isHealthy(status), meaningOf(status)]).toEqual([false, 'etcd-full']);
-    expect(etcdWarnings(status).map(({ code }) => code)).toEqual(['etcd.nospace']);
-    // the states that allow a backup and a defragmentation
-    expect(['standing', 'degraded', 'silent']).toContain(status.state.kind);
-  });
+  test.each<Partial<HostView>>([{}, { api: { kind: 'silent', said: '' } }])(
+    'reports a full etcd under the NOSPACE alarm: %j',
+    (api) => {
+      const status = statusWith(onMembers({ alarms: ['NOSPACE'] }, api));
+      expect([isHealthy(status), meaningOf(status)]).toEqual([false, 'etcd-full']);
+      expect(etcdWarnings(status).map(({ code }) => code)).toEqual(['etcd.nospace']);
+      // the states that allow a backup and a defragmentation
+      expect(['standing', 'degraded', 'silent']).toContain(status.state.kind);
+    },
+  );
 
-  test('is not blamed for another alarm', () => {
+  test('does not report a full etcd under the CORRUPT alarm', () => {
     const status = statusWith(onMembers({ alarms: ['CORRUPT'] }));
     expect([meaningOf(status), etcdWarnings(status).map(({ code }) => code)]).toEqual(['unhealthy', ['etcd.corrupt']]);
   });
 
-  test('is warned of from 80 % of the quota that each member has', () => {
+  test('warns when a member reaches 80 % of its own quota', () => {
     const quotas = new Map([
       ['m1', 1000],
       ['m2', 1001],
@@ -133,12 +136,12 @@ describe('scheduled backups', () => {
     [11 * hour, false],
     [13 * hour, true],
     [undefined, true],
-  ])('without any snapshot, and a timer of the age %s, are overdue: %s', (timerAge, overdue) => {
+  ])('with no snapshot and a timer installed %s ms ago are overdue: %s', (timerAge, overdue) => {
     const status = statusWith({}, { record, scheduled: { unknown: [], timerAge } });
     expect([status.scheduled, isHealthy(status)]).toEqual([{ overdue }, !overdue]);
   });
 
-  test('of a master that could not be asked are unknown, which is not good', () => {
+  test('are unknown, and the cluster not healthy, if a master cannot be queried', () => {
     const status = statusWith({}, { record, scheduled: { unknown: ['m2'], timerAge: 13 * hour } });
     expect([status.scheduled, isHealthy(status)]).toEqual([{ overdue: false, unknown: ['m2'] }, false]);
   });
@@ -149,7 +152,7 @@ function withoutWorker() {
   return { ...record, nodes: record.nodes.filter(({ name }) => name !== 'w1') };
 }
 
-test('contains only bounded text from hosts, without control characters', () => {
+test('bounds text from hosts in the status, and strips control characters', () => {
   const hostile = fc.oneof(
     fc.string({ unit: 'binary', maxLength: 50 }),
     fc.constantFrom(

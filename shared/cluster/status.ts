@@ -19,13 +19,13 @@ import { healthReport } from './health-report.ts';
 import { declarationOfHost, endpointHostRows } from '../spec/endpoint-hosts.ts';
 import type { EndpointHost } from './site.ts';
 
-// The state of a cluster as `barque status` prints it and the interface shows it. The schema limits text that came from hosts.
+// The state of a cluster as `barque status` prints it and the UI shows it. The schema limits text that came from hosts.
 
 const isoTime = said().describe('ISO 8601');
 
 const space = z.strictObject({ free: z.number().min(0), size: z.number().min(0) });
 
-/** A host: whether it was reached, and which cluster it belongs to, by its mark and files. */
+/** A host: whether it was reached, and which cluster it belongs to, by its marker and files. */
 export const hostStatus = z.strictObject({
   name: said(),
   address: said(),
@@ -48,11 +48,11 @@ export const hostStatus = z.strictObject({
 });
 export type HostStatus = z.infer<typeof hostStatus>;
 
-/** The etcd member of a master, according to its own answer. */
+/** The status of a master's etcd member, as the member reports it. */
 export const memberStatus = z.discriminatedUnion('state', [
   z.strictObject({
     host: said(),
-    /** `healthy`: a voter in a majority, without an alarm. `joining`: not a voter yet, because it is still receiving the data. */
+    /** `healthy`: a voter with a quorum and no alarm. `joining`: a learner that is still catching up. */
     state: z.enum(['healthy', 'unhealthy', 'joining']),
     leads: z.boolean(),
     version: said(),
@@ -62,12 +62,15 @@ export const memberStatus = z.discriminatedUnion('state', [
     quota: z.number().int().min(1).optional().describe('in bytes; absent if the member does not report it'),
     alarms: z.array(etcdAlarm).max(2).optional().describe('absent if there are none'),
   }),
-  /** It did not answer, or its host was not reached. `unstarted`: it is in the list of members but has never run. */
+  /** `silent`: it did not answer. `unknown`: its host is unreachable. `unstarted`: it is in the member list but has never run. */
   z.strictObject({ host: said(), state: z.enum(['silent', 'unknown', 'unstarted']) }),
 ]);
 export type MemberStatus = z.infer<typeof memberStatus>;
 
-/** The API server of a master; `unknown` if the host was not reached. */
+/**
+ * The status of a master's API server. `refuses`: it rejects the credentials. `silent`: it did not answer. `unknown`: its host is
+ * unreachable.
+ */
 export const apiStatus = z.strictObject({ host: said(), state: z.enum(['answers', 'refuses', 'silent', 'unknown']) });
 export type ApiStatus = z.infer<typeof apiStatus>;
 
@@ -102,9 +105,9 @@ export const clusterStatus = z.strictObject({
   apiServers: z.array(apiStatus).max(limits.nodes),
   /** The VIP and the masters or endpoint hosts that hold it (exactly one if all is well); absent without a VIP. */
   vip: z.strictObject({ address: said(), holders: z.array(said()).max(limits.nodes) }).optional(),
-  /** The endpoint's own hosts, under their released key. Read them with `endpointHostsIn`. */
+  /** The endpoint hosts; the key is part of the released format. Read them with `endpointHostsIn`. */
   directors: z.array(endpointHostStatus).max(limits.nodes).optional().describe('with LVS'),
-  /** Why hosts were not reached. */
+  /** Why hosts are unreachable. */
   problems: z.array(problem),
   /** The ids of the steps that were skipped in the latest deployment. */
   skipped: z.array(said(600)),
@@ -114,12 +117,12 @@ export const clusterStatus = z.strictObject({
       z.strictObject({
         name: said(),
         at: z.number().int().describe('milliseconds since the epoch'),
-        /** Whether it is from before the cluster was created anew. */
+        /** Whether it predates the recreation of the cluster. */
         former: z.boolean(),
       }),
     )
     .max(100),
-  /** Of a cluster whose masters make backups by themselves: the newest, and whether the next should have been made long ago. */
+  /** With scheduled backups: the newest one, and whether the next is overdue. */
   scheduled: z
     .strictObject({
       latest: z.strictObject({ host: said(), at: z.number().int().describe('milliseconds since the epoch') }).optional(),
@@ -136,10 +139,10 @@ export type ClusterStatus = z.infer<typeof clusterStatus>;
 
 type Schedule = NonNullable<ClusterStatus['scheduled']>;
 
-/** What the masters have of scheduled backups. */
+/** The scheduled backups observed on the masters. */
 export interface SeenSchedule extends Pick<Schedule, 'latest'> {
   readonly unknown: readonly string[];
-  /** How long ago the first timer was set, in ms; undefined if no master is seen to have one. */
+  /** How long ago the first timer was installed, in ms; undefined if none was found on any master. */
   readonly timerAge: number | undefined;
 }
 
@@ -161,18 +164,18 @@ export interface Seen extends Pick<ClusterStatus, 'problems' | 'skipped' | 'expi
 
 /**
  * Computes the status from what was observed. Pure.
- * @param uid the workspace's uid, which marks its hosts
+ * @param uid the workspace's uid, which is in the marker file on its hosts
  */
-export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterStatus {
-  const { record, observed, vipHolders, problems, skipped, backups, scheduled, quotas, mounts, expires, usages } = seen;
+export function statusIn(spec: ClusterSpec, uid: string, input: Seen): ClusterStatus {
+  const { record, observed, vipHolders, problems, skipped, backups, scheduled, quotas, mounts, expires, usages } = input;
   const viewOf = (name: string) => observed.hosts.find(({ host, reached }) => host === name && reached);
   const resolved = spec.nodes.map((row) => resolveNode(spec, row)).filter(({ master }) => master);
   const masters = resolved.map(({ name }) => name);
-  const places = observed.hosts.flatMap(({ etcd }) => etcd?.members ?? []).filter(({ name }) => name === '');
-  const hasPlace = (address: string) => places.some(({ peerAddresses }) => peerAddresses.includes(address));
+  const unstartedMembers = observed.hosts.flatMap(({ etcd }) => etcd?.members ?? []).filter(({ name }) => name === '');
+  const isUnstartedMember = (address: string) => unstartedMembers.some(({ peerAddresses }) => peerAddresses.includes(address));
   const { virtualService, virtualAddress = virtualService?.address } = endpointOf(spec.endpoint);
   const endpointHosts = endpointHostRows(spec).map(({ name: host, address }): EndpointHostStatus => {
-    const found = seen.endpointHosts?.find(({ name }) => name === host);
+    const found = input.endpointHosts?.find(({ name }) => name === host);
     const output = found?.probeOutput;
     const servers = output === undefined ? undefined : declarationOfHost(host).backends(output, spec.endpoint);
     const pool = resolved.filter(({ nodeAddress }) => servers?.includes(nodeAddress)).map(({ name }) => name);
@@ -189,7 +192,7 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
         address,
         ...(nodeAddress !== address && { nodeAddress }),
         reached: view !== undefined,
-        belongs: belonging(uid, view),
+        belongs: hostOwnership(uid, view),
         roles,
         ...(hostname !== undefined && { hostname }),
         ...(usage && { usage }),
@@ -197,8 +200,8 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
     }),
     nodes: observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0],
     etcd: resolved.map(({ name, nodeAddress }): MemberStatus => {
-      const member = memberIn(name, viewOf(name), quotas?.get(name));
-      return member.state === 'silent' && hasPlace(nodeAddress) ? { host: name, state: 'unstarted' } : member;
+      const member = buildMemberStatus(name, viewOf(name), quotas?.get(name));
+      return member.state === 'silent' && isUnstartedMember(nodeAddress) ? { host: name, state: 'unstarted' } : member;
     }),
     apiServers: masters.map((host): ApiStatus => {
       const view = viewOf(host);
@@ -217,7 +220,7 @@ export function statusIn(spec: ClusterSpec, uid: string, seen: Seen): ClusterSta
         former: isOfFormer(kubeSystem, { seen: seenIn(observed) ?? record?.seen }),
       })),
     ...(record?.spec.backup &&
-      scheduled && { scheduled: scheduleOf(record.spec.backup, scheduled, record.stage === 'standing', observed.at) }),
+      scheduled && { scheduled: buildScheduleStatus(record.spec.backup, scheduled, record.stage === 'standing', observed.at) }),
     etcdDisks: resolved.flatMap(({ name, storage }) => {
       const disk = mountOf(storage.etcd, mounts.get(name) ?? []);
       return disk === undefined ? [] : [{ host: name, free: disk.freeBytes, size: disk.sizeBytes }];
@@ -232,24 +235,31 @@ export const endpointHostsIn = ({ directors = [] }: Pick<ClusterStatus, 'directo
 export const backedUpIn = ({ backups }: Pick<ClusterStatus, 'backups'>): number | undefined =>
   backups.find(({ former }) => !former)?.at;
 
-/** Without any snapshot the time counts from when the timers were set; a finished cluster without a timer will never make one. */
-function scheduleOf(backup: BackupSpec, { latest, unknown, timerAge }: SeenSchedule, isFinished: boolean, now: number): Schedule {
+/**
+ * Without a snapshot, the age counts from when the timers were installed. A deployed cluster without a timer will never take one.
+ */
+function buildScheduleStatus(
+  backup: BackupSpec,
+  { latest, unknown, timerAge }: SeenSchedule,
+  isFinished: boolean,
+  now: number,
+): Schedule {
   const overdue = latest
     ? isOverdue(backup, now - latest.at)
     : isFinished && unknown.length === 0 && isOverdue(backup, timerAge ?? Infinity);
   return { ...(latest && { latest }), overdue, ...(unknown.length > 0 && { unknown: [...unknown] }) };
 }
 
-function belonging(uid: string, view: HostView | undefined): HostStatus['belongs'] {
+function hostOwnership(uid: string, view: HostView | undefined): HostStatus['belongs'] {
   if (view === undefined) return 'unknown';
   if (isForeignHost(uid, view)) return 'elsewhere';
   return view.mark === uid ? 'here' : 'nowhere';
 }
 
-function memberIn(host: string, view: HostView | undefined, measured: number | undefined): MemberStatus {
+function buildMemberStatus(host: string, view: HostView | undefined, quotaFromMetrics: number | undefined): MemberStatus {
   if (view === undefined) return { host, state: 'unknown' };
   if (view.etcd === undefined) return { host, state: 'silent' };
-  const { leads, version, revision, dbSize, dbSizeInUse, quota = measured, alarms, learner, hasLeader } = view.etcd;
+  const { leads, version, revision, dbSize, dbSizeInUse, quota = quotaFromMetrics, alarms, learner, hasLeader } = view.etcd;
   const state = isServing(view.etcd) && !alarms ? 'healthy' : learner && hasLeader ? 'joining' : 'unhealthy';
   return {
     ...{ host, state, leads, version, revision, dbSize },
@@ -288,13 +298,13 @@ export const isHealthy = ({ health }: Pick<ClusterStatus, 'health'>): boolean =>
 /** Whether the API answers and etcd has quorum. */
 export const isWorking = ({ kind }: ClusterStatus['state']): boolean => kind === 'standing' || kind === 'degraded';
 
-/** The state as it is explained to a person, with more distinctions if other actions follow. */
+/** The state shown to the operator. It refines `StateKind` where different actions are needed. */
 export type Meaning =
   StateKind | 'founded' | 'unhealthy' | 'etcd-full' | 'shut-down' | 'upgrade-paused' | 'replacement-unfinished';
 
 /**
- * `founded` is `begun`, possibly with data; `unhealthy` is `standing`, but something is wrong. `etcd-full` is NOSPACE while all members
- * answer: it also explains silent API servers and nodes that are not Ready.
+ * `founded` is `begun` after `kubeadm init`, so there may be data. `unhealthy` is `standing` (running) with faults. `etcd-full`
+ * is NOSPACE while all members answer; it also explains unresponsive API servers and NotReady nodes.
  */
 export function meaningOf(status: ClusterStatus): Meaning {
   const { state, condition } = status;

@@ -1,10 +1,10 @@
 import { z } from 'zod';
 import type { Language } from '../model/language.ts';
 
-/** What a workspace has taken over from its cluster. */
+/** The result of syncing a workspace from its cluster. */
 export const synced = z.strictObject({
   changed: z.boolean(),
-  /** Of its record now; 0 for a cluster that only earlier releases have changed. */
+  /** The record's current generation; 0 for a cluster that only earlier releases have changed. */
   generation: z.int(),
   added: z.array(z.string()),
   removed: z.array(z.string()),
@@ -15,7 +15,7 @@ export const synced = z.strictObject({
 });
 export type Synced = z.infer<typeof synced>;
 
-const words = {
+const messages = {
   en: {
     current: 'The workspace is up to date.',
     done: (generation: number) => `The workspace is up to date now, at generation ${generation}. No host was changed.`,
@@ -35,12 +35,12 @@ const words = {
   },
 };
 
-/** What is told to the operator afterwards, a line each. */
+/** Formats the result of a sync for the operator, as lines. */
 export function syncedLines(result: Synced, language: Language): string[] {
-  const say = words[language];
-  if (!result.changed) return [say.current];
+  const text = messages[language];
+  if (!result.changed) return [text.current];
   const lists = (['added', 'removed', 'settings'] as const)
     .filter((key) => result[key].length > 0)
-    .map((key) => say[key](result[key]));
-  return [say.done(result.generation), ...lists, ...(result.unfinished ? [say.unfinished] : [])];
+    .map((key) => text[key](result[key]));
+  return [text.done(result.generation), ...lists, ...(result.unfinished ? [text.unfinished] : [])];
 }

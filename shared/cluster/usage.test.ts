@@ -11,7 +11,7 @@ const mounts = [
 const usage = (answer: string) => usageOf(answer, { cpus: 4, memoryBytes: 8e9, mounts }, ['/var/lib/kubelet', '/data/etcd']);
 const answer = '1.25 0.80 0.50 2/345 6789\nMemTotal:  7812500 kB\nMemFree:  100 kB\nMemAvailable:    2000000 kB\n';
 
-test("the load, the available memory, and the fullest of the disks with the cluster's data", () => {
+test('reports the load, the available memory, and the fullest data disk', () => {
   expect(usage(answer)).toEqual({
     cpus: 4,
     load: 1.25,
@@ -20,11 +20,11 @@ test("the load, the available memory, and the fullest of the disks with the clus
   });
 });
 
-test('an answer that is cut short is unknown, not zero', () => {
+test('reports truncated output as unknown, not as zero', () => {
   expect(['', answer.slice(0, -5)].map(usage)).toEqual([undefined, undefined]);
 });
 
-test('whatever a host answers fits the status', () => {
+test('produces a valid status from arbitrary host output', () => {
   fc.assert(
     fc.property(fc.nat(answer.length), fc.string({ unit: fc.constantFrom('9', '.', '-', 'e', ' ', '\n') }), (at, more) => {
       hostStatus.shape.usage.parse(usage(answer.slice(0, at) + more + answer.slice(at)));

@@ -4,13 +4,16 @@ import type { HostStatus } from './status.ts';
 
 export const usageQuery = ['cat', '/proc/loadavg', '/proc/meminfo'] as const;
 
-/** A host's load, memory and disk, from its answer to `usageQuery`. @param directories those with the cluster's data */
+/**
+ * Parses a host's load, memory and disk usage from the output of `usageQuery`.
+ * @param directories the cluster's data directories
+ */
 export function usageOf(
-  answer: string,
+  output: string,
   { cpus, memoryBytes, mounts }: Pick<HostFacts, 'cpus' | 'memoryBytes' | 'mounts'>,
   directories: readonly string[],
 ): HostStatus['usage'] {
-  const [load, available] = [/^(\d{1,6}\.\d\d) /.exec(answer)?.[1], /^MemAvailable: +(\d{1,13}) kB$/m.exec(answer)?.[1]];
+  const [load, available] = [/^(\d{1,6}\.\d\d) /.exec(output)?.[1], /^MemAvailable: +(\d{1,13}) kB$/m.exec(output)?.[1]];
   if (load === undefined || available === undefined) return undefined;
   const [disk] = directories
     .flatMap((path) => mountOf(path, mounts) ?? [])

@@ -14,16 +14,16 @@ export interface AddOnEvidence {
   readonly spec: ClusterSpec;
   readonly workloads: Workloads | undefined;
   readonly nodes: readonly ExaminedNode[];
-  /** The nodes that are Ready and whose kubelet is not seen to be stopped: their names in the spec, by their names in Kubernetes. */
+  /** The Ready nodes whose kubelet is not known to be stopped. Maps Kubernetes node names to names in the spec. */
   readonly working: ReadonlyMap<string, string>;
 }
 
-/** A site that has put another pod network in place of Barque's may have replaced kube-proxy too. Neither is brought back. */
+/** Whether the site has replaced Barque's CNI. It may have replaced kube-proxy too, so neither is restored. */
 export function hasOtherNetwork({ spec, nodes }: Pick<AddOnEvidence, 'spec' | 'nodes'>): boolean {
   const { configuration } = networkOf(spec.network.plugin);
-  const firstOf = ({ node }: ExaminedNode): string | undefined =>
+  const firstCniConfig = ({ node }: ExaminedNode): string | undefined =>
     node.facts.cniConfigurations?.filter((name) => /\.(conf|conflist|json)$/.test(name)).toSorted()[0];
-  return nodes.length > 0 && nodes.every((one) => ![undefined, configuration].includes(firstOf(one)));
+  return nodes.length > 0 && nodes.every((one) => ![undefined, configuration].includes(firstCniConfig(one)));
 }
 
 export function networkDaemonSet({ network }: ClusterSpec): string | undefined {
@@ -51,11 +51,11 @@ export function addOnFindings(evidence: AddOnEvidence): Diagnosis[] {
   ];
 }
 
-const missing = (object: string): Diagnosis =>
+const missingAddOn = (object: string): Diagnosis =>
   critical('works', problem('health.add-on-missing', { object }), { fix: { kind: 'add-on', object } });
 
-/** Pods on a node that is down are no finding of their own. */
-const notReady = ({ working }: AddOnEvidence, workloads: Workloads, object: string): Diagnosis[] =>
+/** Pods on a node that is down are not reported separately. */
+const unreadyPodFindings = ({ working }: AddOnEvidence, workloads: Workloads, object: string): Diagnosis[] =>
   podsOf(workloads, object)
     .filter(({ isReady, node }) => !isReady && working.has(node))
     .map(({ namespace, name: pod, node, reason }) =>
@@ -66,27 +66,29 @@ const notReady = ({ working }: AddOnEvidence, workloads: Workloads, object: stri
     );
 
 function daemonFindings(evidence: AddOnEvidence, workloads: Workloads, object: string): Diagnosis[] {
-  if (!workloads.objects.has(object)) return [missing(object)];
+  if (!workloads.objects.has(object)) return [missingAddOn(object)];
   const namespace = object === networkDaemonSet(evidence.spec) ? networkNamespace(evidence.spec) : 'kube-system';
   const params = { namespace, daemonSet: object.replace('daemonset/', '') };
   const covered = new Set(podsOf(workloads, object).map(({ node }) => node));
-  const bare = evidence.nodes.filter(({ node: { hostname } }) => evidence.working.has(hostname) && !covered.has(hostname));
+  const withoutPod = evidence.nodes.filter(({ node: { hostname } }) => evidence.working.has(hostname) && !covered.has(hostname));
   return [
-    ...notReady(evidence, workloads, object),
-    ...bare.map(({ node }) => critical('works', problem('health.daemon-absent', params, { host: node.name }), { mayPass: true })),
+    ...unreadyPodFindings(evidence, workloads, object),
+    ...withoutPod.map(({ node }) =>
+      critical('works', problem('health.daemon-absent', params, { host: node.name }), { mayPass: true }),
+    ),
   ];
 }
 
 function dnsFindings(evidence: AddOnEvidence, workloads: Workloads): Diagnosis[] {
   const { spec, nodes, working } = evidence;
-  const unanswered = nodes.filter(({ node, seen }) => seen.resolves === false && working.has(node.hostname));
-  if (!workloads.objects.has(coreDns)) return [missing(coreDns)];
+  const unanswered = nodes.filter(({ node, seen: inspection }) => inspection.resolves === false && working.has(node.hostname));
+  if (!workloads.objects.has(coreDns)) return [missingAddOn(coreDns)];
   if (workloads.objects.get(coreDns) === 0)
     return [critical('works', problem('health.dns-scaled-down', {}), { fix: { kind: 'scale-dns' } })];
-  if (unanswered.length > 0 && !workloads.objects.has('service/kube-dns')) return [missing('service/kube-dns')];
+  if (unanswered.length > 0 && !workloads.objects.has('service/kube-dns')) return [missingAddOn('service/kube-dns')];
   const hosts = dnsHosts(evidence);
   const ready = typeof hosts === 'string' ? [] : hosts;
-  const failing = notReady(evidence, workloads, coreDns);
+  const failing = unreadyPodFindings(evidence, workloads, coreDns);
   if (ready.length === 0) return [critical('works', problem('health.dns-down', {}), { mayPass: true }), ...failing];
   const [host] = ready;
   const masters = spec.nodes.filter(({ roles }) => roles.includes('master'));

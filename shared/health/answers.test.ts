@@ -3,14 +3,17 @@ import { expect, it } from 'vitest';
 import { logIn, runningIn, sizesIn } from './inspection.ts';
 import { podsOf, workloadsIn } from './workloads.ts';
 
-const pod = (name: string, { deleted = '', phase = 'Running', holding = 'Ready', waits = ' ' } = {}) =>
-  ['Pod', 'kube-system', name, deleted, '', 'm1', phase, holding, waits, ''].join('\t');
+const pod = (name: string, { deleted = '', phase = 'Running', trueConditions = 'Ready', waitReasons = ' ' } = {}) =>
+  ['Pod', 'kube-system', name, deleted, '', 'm1', phase, trueConditions, waitReasons, ''].join('\t');
 
-it('lists the pods of a Deployment, without those that end and those of a similar name', () => {
+it('lists a Deployment’s pods, except terminating or failed ones and those with a similar name', () => {
   const workloads = workloadsIn(
     [
       pod('coredns-5d78c9869d-aaaaa'),
-      pod('coredns-5d78c9869d-bbbbb', { holding: 'PodScheduled ContainersReady', waits: 'PodInitializing ErrImageNeverPull' }),
+      pod('coredns-5d78c9869d-bbbbb', {
+        trueConditions: 'PodScheduled ContainersReady',
+        waitReasons: 'PodInitializing ErrImageNeverPull',
+      }),
       pod('coredns-5d78c9869d-ccccc', { deleted: '2027-01-01T00:00:00Z' }),
       pod('coredns-5d78c9869d-ddddd', { phase: 'Failed' }),
       pod('coredns-autoscaler-5d78c9869d-eeeee'),
@@ -24,7 +27,7 @@ it('lists the pods of a Deployment, without those that end and those of a simila
   expect([...workloads.objects]).toEqual([['deployment/coredns', 0]]);
 });
 
-it("takes no workload's container for a static pod of the same name", () => {
+it("does not mistake a workload's container for a static pod of the same name", () => {
   const container = (id: string, name: string, sandbox: string) =>
     [`container-name":"${name}"`, `sandbox-name":"${sandbox}"`].map(
       (end) => `/k8s.io/${id.repeat(64)}/config.json:"io.kubernetes.cri.${end}`,
@@ -42,7 +45,7 @@ it("orders the logs of a container's restarts by time", () => {
   expect(logIn('b\na')).toBe('b\na');
 });
 
-it('passes on no control character from any answer', () => {
+it('strips control characters from arbitrary kubectl output', () => {
   const cell = fc.oneof(
     fc.string({ unit: 'binary' }),
     fc.constantFrom('Pod', 'Node', 'DaemonSet', 'm1', 'Ready', '', '\u001b[2J'),

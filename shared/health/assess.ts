@@ -26,11 +26,11 @@ export interface Evidence {
   readonly status: ClusterStatus;
   readonly record: ClusterRecord;
   readonly observed: Observed;
-  /** The joined nodes that gave usable answers. */
+  /** The joined nodes that could be inspected. */
   readonly nodes: readonly ExaminedNode[];
   /** Undefined if no API server answered. */
   readonly workloads: Workloads | undefined;
-  /** Whether the API answered a master at the endpoint; undefined if none could ask. */
+  /** Whether a master reached the API through the endpoint; undefined if none could try. */
   readonly endpointAnswers: boolean | undefined;
 }
 
@@ -44,11 +44,13 @@ export interface Assessment {
 const severities: readonly Diagnosis['severity'][] = ['critical', 'warning', 'unknown', 'advice'];
 const verdicts = { critical: 'failing', warning: 'at-risk', unknown: 'unknown', advice: 'healthy' } as const;
 
-/** Answers the three questions of health: does the cluster work, would it survive each master, would each host come back. Pure. */
+/**
+ * Assesses whether the cluster works, would survive the loss of each master, and whether each host would survive a reboot. Pure.
+ */
 export function assess(evidence: Evidence): Assessment {
   const { status, record } = evidence;
   const meaning = meaningOf(status);
-  const diverged = divergedMaster(evidence);
+  const diverged = findDivergedMaster(evidence);
   const isAbnormal =
     meaning === 'shut-down' || meaning === 'locked-out' || meaning === 'foreign' || (meaning === 'split' && !diverged);
   // other findings would only repeat this one
@@ -60,9 +62,9 @@ export function assess(evidence: Evidence): Assessment {
       }
     : diagnose(evidence, diverged);
   const sorted = diagnoses.toSorted((a, b) => severities.indexOf(a.severity) - severities.indexOf(b.severity));
-  const stayDown = new Set(sorted.filter(preventsReboot).map((one) => one.problem.host));
-  const comesBack = (host: string): Answer => (stayDown.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
-  const ofWorks = sorted.filter(({ question, severity }) => question === 'works' && severity !== 'advice');
+  const wontReboot = new Set(sorted.filter(preventsReboot).map((one) => one.problem.host));
+  const comesBack = (host: string): Answer => (wontReboot.has(host) ? 'no' : components.has(host) ? 'yes' : 'unknown');
+  const availabilityFindings = sorted.filter(({ question, severity }) => question === 'works' && severity !== 'advice');
   const masters = record.nodes.filter(({ master }) => master);
   return {
     diagnoses: sorted,
@@ -70,7 +72,7 @@ export function assess(evidence: Evidence): Assessment {
     report: {
       verdict: verdicts[sorted[0]?.severity ?? 'advice'],
       works: allOf([
-        ...ofWorks.map(({ severity }) => (severity === 'unknown' ? 'unknown' : 'no')),
+        ...availabilityFindings.map(({ severity }) => (severity === 'unknown' ? 'unknown' : 'no')),
         ...(plane ? Object.values(partsWithout(plane, [])) : []),
       ]),
       masters: plane ? lossesOf(plane) : masters.map(({ name }) => ({ host: name, survives: 'unknown', lacks: [] })),
@@ -85,43 +87,51 @@ export function assess(evidence: Evidence): Assessment {
 export const preventsReboot = ({ question, severity, blocksRestart, outlastsReboot }: Diagnosis): boolean =>
   (question === 'reboot' && severity !== 'advice') || blocksRestart === true || outlastsReboot === true;
 
-/** The one master whose etcd has begun another cluster, while the others agree with the record. */
-function divergedMaster({ cluster, status, record, observed }: Evidence): string | undefined {
+/** The single master whose etcd has formed a separate cluster, while the others match the record. */
+function findDivergedMaster({ cluster, status, record, observed }: Evidence): string | undefined {
   if (status.state.kind !== 'split' || record.nodes.filter(({ master }) => master).length < 3) return undefined;
-  const isApart = ({ etcd, api }: HostView): boolean =>
+  const hasDiverged = ({ etcd, api }: HostView): boolean =>
     etcd?.members?.length === 1 || (api?.kind === 'answers' && api.uid !== record.seen?.uid);
-  const [only, ...more] = observed.hosts.filter(isApart);
-  const others = { ...observed, hosts: observed.hosts.map((view) => (view === only ? withoutAnswers(view) : view)) };
+  const [only, ...more] = observed.hosts.filter(hasDiverged);
+  const others = { ...observed, hosts: observed.hosts.map((view) => (view === only ? withoutControlPlane(view) : view)) };
   return more.length === 0 && isWorking(stateOf(cluster, record, others)) ? only?.host : undefined;
 }
 
-const withoutAnswers = (view: HostView): HostView => ({ ...view, etcd: undefined, api: undefined });
+const withoutControlPlane = (view: HostView): HostView => ({ ...view, etcd: undefined, api: undefined });
 
 function diagnose(evidence: Evidence, diverged: string | undefined) {
   const { status, record, workloads } = evidence;
   const { spec } = record;
   const hosts = evidence.observed.hosts.filter(({ host }) => host !== diverged);
-  const examined = evidence.nodes.map((one) => (one.node.name === diverged ? { ...one, view: withoutAnswers(one.view) } : one));
+  const examined = evidence.nodes.map((one) =>
+    one.node.name === diverged ? { ...one, view: withoutControlPlane(one.view) } : one,
+  );
   const nodes = examined.filter(({ view }) => view.mark !== undefined || view.signs.length > 0);
   const [listed] = hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []));
   const objects = new Map(listed?.map((object) => [object.name, object]));
-  // Kubernetes marks every pod of a NotReady node so, whether it runs or not
+  // Kubernetes marks every pod on a NotReady node as not Ready, whether it runs or not
   const notReady = new Set(
     workloads?.pods.flatMap(({ isReady, name, node }) =>
       !isReady && workloads.nodes.get(node)?.conditions.includes('Ready') ? [name] : [],
     ),
   );
-  const ownNetwork = hasOtherNetwork({ spec, nodes });
+  const hasCustomCni = hasOtherNetwork({ spec, nodes });
 
-  const own = nodes.map((one) => {
-    const drift = driftOn(one, status.at).filter(({ fix }) => !(ownNetwork && fix?.kind === 'file' && fix.file.kind === 'cni'));
+  const perNode = nodes.map((examinedNode) => {
+    const drift = driftOn(examinedNode, status.at).filter(
+      ({ fix }) => !(hasCustomCni && fix?.kind === 'file' && fix.file.kind === 'cni'),
+    );
     const faulty = new Set(drift.flatMap(({ fix }) => (fix?.kind === 'file' && fix.why !== 'edited' ? [fix.file.path] : [])));
-    return { one, found: [...hostFindings(one), ...drift], running: componentsOn(one, faulty, (pod) => notReady.has(pod)) };
+    return {
+      examinedNode,
+      findings: [...hostFindings(examinedNode), ...drift],
+      running: componentsOn(examinedNode, faulty, (pod) => notReady.has(pod)),
+    };
   });
-  const components = new Map(own.map(({ one, running }) => [one.node.name, running]));
+  const components = new Map(perNode.map(({ examinedNode, running }) => [examinedNode.node.name, running]));
   const identities = new Map(record.nodes.map((identity) => [identity.hostname, identity]));
   const stopped = new Set(
-    nodes.filter(({ node, seen }) => !isActive(seen, node.layout.kubeletUnit)).map(({ node }) => node.hostname),
+    nodes.filter(({ node, seen: inspection }) => !isActive(inspection, node.layout.kubeletUnit)).map(({ node }) => node.hostname),
   );
   const working = new Map(
     [...objects.values()]
@@ -132,63 +142,63 @@ function diagnose(evidence: Evidence, diverged: string | undefined) {
   const members = hosts.find(({ etcd }) => etcd?.hasLeader && etcd.members)?.etcd?.members;
   const masters = record.nodes.filter(({ master, joined }) => master && joined);
   const dns = dnsHosts(addOns);
-  // its kubelet talks only to its own API server, so its pods leave their Services within a minute
+  // a master's kubelet talks only to the local API server; without it, its pods drop out of their Services within a minute
   const isCutOff = (host: string): boolean => minor(spec) >= 33 && components.get(host)?.get('kube-apiserver') === 'no';
   const plane: ControlPlane = {
-    masters: masters.map(({ name, hostname }) => partsOf(evidence, name, components.get(name), objects.get(hostname))),
+    masters: masters.map(({ name, hostname }) => assessMaster(evidence, name, components.get(name), objects.get(hostname))),
     voters: members?.filter(({ learner }) => !learner).length ?? masters.length,
     dns: typeof dns === 'string' ? dns : dns.filter((host) => !isCutOff(host)),
   };
 
-  const ofNodes = own.flatMap(({ one, found, running }) => {
-    const { name } = one.node;
+  const nodeFindings = perNode.flatMap(({ examinedNode, findings, running }) => {
+    const { name } = examinedNode.node;
     // an unmounted disk looks like lost data
-    const how =
+    const damage =
       name === diverged
         ? 'diverged'
-        : found.some((other) => other.problem.code === 'health.mount-missing')
+        : findings.some((other) => other.problem.code === 'health.mount-missing')
           ? undefined
-          : etcdDamageOn(one);
+          : etcdDamageOn(examinedNode);
     const others = plane.masters.filter(({ host }) => host !== name);
     const canRebuild =
-      how === 'learner' ? others.some(({ votes }) => votes === 'yes') : partsWithout(plane, [name]).quorum === 'yes';
-    const damaged = (how === undefined ? [] : [how]).map((kind) =>
+      damage === 'learner' ? others.some(({ votes }) => votes === 'yes') : partsWithout(plane, [name]).quorum === 'yes';
+    const damaged = (damage === undefined ? [] : [damage]).map((kind) =>
       critical('redundancy', problem('health.etcd-member-damaged', { how: kind, quorum: canRebuild ? 'kept' : 'lost' }), {
         outlastsReboot: true,
         ...(canRebuild && { fix: { kind: 'etcd-member', how: kind } }),
-        // a restore needs its manifest in place, and a kubelet would start it without data
+        // a restore needs the etcd manifest in place, and a kubelet would start the member without data
         ...(!canRebuild && kind !== 'learner' && spec.etcd.topology === 'stacked' && { blocksRestart: true }),
       }),
     );
-    // starting a member without its data does not help, and may found another cluster
+    // starting a member without its data does not help, and may bootstrap a new cluster
     const rest =
-      how === undefined || how === 'learner'
-        ? found
-        : found.filter(({ fix }) => fix?.kind !== 'start' || fix.unit !== one.node.layout.etcdUnit);
+      damage === undefined || damage === 'learner'
+        ? findings
+        : findings.filter(({ fix }) => fix?.kind !== 'start' || fix.unit !== examinedNode.node.layout.etcdUnit);
     const all = [...damaged, ...rest];
-    return [...all, ...componentFindings(one, running, all)].map((diagnosis) => onHost(name, diagnosis));
+    return [...all, ...componentFindings(examinedNode, running, all)].map((diagnosis) => onHost(name, diagnosis));
   });
-  const strangers = (members ?? []).filter(
+  const unknownMembers = (members ?? []).filter(
     ({ peerAddresses }) => !record.nodes.some(({ nodeAddress }) => peerAddresses.includes(nodeAddress)),
   );
   const diagnoses = [
-    ...ofNodes,
-    ...membership(evidence, new Set(examined.map(({ node }) => node.name)), components, listed && objects),
+    ...nodeFindings,
+    ...membershipFindings(evidence, new Set(examined.map(({ node }) => node.name)), components, listed && objects),
     ...clockFindings(nodes),
     ...apiFindings(evidence, plane, listed !== undefined),
-    ...strangers.map(({ id, name, peerAddresses }) =>
+    ...unknownMembers.map(({ id, name, peerAddresses }) =>
       warning('redundancy', problem('health.etcd-stranger', { id, member: said(100).parse(name || peerAddresses.join(' ')) })),
     ),
     ...etcdWarnings(status).map((one) => (one.code === 'etcd.nearly-full' ? advice : critical)('works', one)),
     ...addOnFindings(addOns),
     ...endpointHostFindings(status),
-    ...singlePoints(evidence, plane),
-    ...upkeep(evidence, nodes),
+    ...singlePointFindings(evidence, plane),
+    ...maintenanceFindings(evidence, nodes),
   ];
   return { diagnoses, components, plane };
 }
 
-function partsOf(
+function assessMaster(
   { record, status }: Evidence,
   host: string,
   running: Components | undefined,
@@ -215,8 +225,8 @@ function partsOf(
   };
 }
 
-/** Hosts that are unreachable, emptied or not joined, and what Kubernetes says of each node. */
-function membership(
+/** Findings about unreachable, wiped or unjoined hosts, and about each Node object. */
+function membershipFindings(
   { status, record, workloads }: Evidence,
   answered: ReadonlySet<string>,
   components: ReadonlyMap<string, Components>,
@@ -225,22 +235,22 @@ function membership(
   const identities = new Map(record.nodes.map((identity) => [identity.name, identity]));
   const reasons = new Map(status.problems.map((one) => [one.host, one]));
   const recorded = new Set(record.nodes.map(({ hostname }) => hostname));
-  const ofHost = ({ name, reached }: ClusterStatus['hosts'][number]): Diagnosis[] => {
+  const findingsForHost = ({ name, reached }: ClusterStatus['hosts'][number]): Diagnosis[] => {
     const identity = identities.get(name);
     if (identity?.joined !== true) return [warning('upkeep', problem('health.not-joined', {}))];
     const object = objects?.get(identity.hostname);
-    const ofObject = object ? nodeObjectFindings(object, identity, workloads) : [];
+    const objectFindings = object ? nodeObjectFindings(object, identity, workloads) : [];
     if (!reached) {
-      const why = unreachedFinding(reasons.get(name), object);
-      return why.severity === 'critical' ? [why] : [why, ...ofObject];
+      const finding = unreachedFinding(reasons.get(name), object);
+      return finding.severity === 'critical' ? [finding] : [finding, ...objectFindings];
     }
-    if (!answered.has(name)) return [unknown('works', problem('health.not-observed', { what: name })), ...ofObject];
+    if (!answered.has(name)) return [unknown('works', problem('health.not-observed', { what: name })), ...objectFindings];
     if (!components.has(name)) return [critical('works', problem('health.host-emptied', {}), { blocksRestart: true })];
-    if (objects === undefined || object !== undefined) return ofObject;
+    if (objects === undefined || object !== undefined) return objectFindings;
     return [critical('works', problem('health.node-missing', { node: identity.hostname }), { mayPass: true })];
   };
   return [
-    ...status.hosts.flatMap((host) => ofHost(host).map((found) => onHost(host.name, found))),
+    ...status.hosts.flatMap((host) => findingsForHost(host).map((found) => onHost(host.name, found))),
     ...[...(objects?.values() ?? [])].flatMap((object) =>
       recorded.has(object.name) ? [] : nodeObjectFindings(object, undefined, workloads),
     ),
@@ -250,34 +260,34 @@ function membership(
 function apiFindings(
   { status, record, workloads, endpointAnswers }: Evidence,
   plane: ControlPlane,
-  answers: boolean,
+  isApiUp: boolean,
 ): Diagnosis[] {
   const { vip, hosts } = status;
-  const passing = { mayPass: true } as const;
+  const transient = { mayPass: true } as const;
   const { address, port } = record.spec.endpoint;
-  // if the API answers there all the same, another device has the address
+  // if the API still answers at the VIP, another device has that address
   const isVipUnheld =
     vip?.holders.length === 0 &&
     hosts.every(({ reached }) => reached) &&
     endpointHostsIn(status).every(({ state }) => state !== 'unknown');
-  if (!answers)
+  if (!isApiUp)
     return when(
       plane.masters.some(({ apiServer }) => apiServer === 'no'),
-      () => critical('works', problem('health.api-down', {}), passing),
+      () => critical('works', problem('health.api-down', {}), transient),
     );
   return [
-    ...when(workloads === undefined, () => unknown('works', problem('health.not-observed', { what: 'kube-system' }), passing)),
+    ...when(workloads === undefined, () => unknown('works', problem('health.not-observed', { what: 'kube-system' }), transient)),
     ...when(endpointAnswers === false || isVipUnheld, () =>
-      critical('works', problem('health.endpoint-down', { address: `${address}:${port}` }), passing),
+      critical('works', problem('health.endpoint-down', { address: `${address}:${port}` }), transient),
     ),
     ...when(vip !== undefined && vip.holders.length > 1, () =>
-      critical('works', problem('health.vip-split', { address, holders: vip?.holders ?? [] }), passing),
+      critical('works', problem('health.vip-split', { address, holders: vip?.holders ?? [] }), transient),
     ),
   ];
 }
 
-/** The masters that the cluster depends on. What it lacks already has its own finding. */
-function singlePoints({ record }: Evidence, plane: ControlPlane): Diagnosis[] {
+/** The masters that are single points of failure. Components that are already down have their own findings. */
+function singlePointFindings({ record }: Evidence, plane: ControlPlane): Diagnosis[] {
   const { length: masters } = plane.masters;
   if (masters < 3) return [advice('redundancy', problem('health.few-masters', { masters }))];
   const now = partsWithout(plane, []);
@@ -293,16 +303,19 @@ function singlePoints({ record }: Evidence, plane: ControlPlane): Diagnosis[] {
   ];
 }
 
-function upkeep({ status: { scheduled, condition }, record: { spec } }: Evidence, nodes: readonly ExaminedNode[]): Diagnosis[] {
-  const hosts = nodes.filter(({ seen }) => seen.baseline === undefined).map(({ node }) => node.name);
+function maintenanceFindings(
+  { status: { scheduled, condition }, record: { spec } }: Evidence,
+  nodes: readonly ExaminedNode[],
+): Diagnosis[] {
+  const hosts = nodes.filter(({ seen: inspection }) => inspection.baseline === undefined).map(({ node }) => node.name);
   const obstacles = renewalObstacles(spec.kubernetes.version, spec.hardening, spec.certificates.validity.leaves);
-  const unasked = nodes.filter(({ node }) => scheduled?.unknown?.includes(node.name));
+  const backupsUnknownOn = nodes.filter(({ node }) => scheduled?.unknown?.includes(node.name));
   return [
     ...when(condition?.kind === 'upgrade-paused', () =>
       advice('upkeep', problem('health.cluster-state', { state: 'upgrade-paused' })),
     ),
     ...when(scheduled?.overdue === true, () => warning('upkeep', problem('health.backup-overdue', {}))),
-    ...unasked.map(({ node }) =>
+    ...backupsUnknownOn.map(({ node }) =>
       unknown('upkeep', problem('health.not-observed', { what: barqueFiles.backups }, { host: node.name })),
     ),
     ...when(spec.backup === undefined, () => advice('upkeep', problem('health.backups-off', {}))),

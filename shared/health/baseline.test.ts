@@ -14,11 +14,11 @@ const afterRun = (start: ReturnType<typeof host>, end: ReturnType<typeof host>, 
   settled({ ...before, pending: snapshotOf(start) }, files, end).files[path];
 
 describe('the baseline after a run', () => {
-  it('has what the run wrote', () => {
+  it('records the files that the run wrote', () => {
     expect(afterRun(host('a'), host('b'))).toEqual({ digest: digestOf('b'), mode: 0o644 });
   });
 
-  it('does not take over an edit that was made before the run', () => {
+  it('does not accept a manual edit from before the run', () => {
     expect(afterRun(host('b'), host('b'))).toEqual(entry);
   });
 
@@ -27,11 +27,11 @@ describe('the baseline after a run', () => {
     expect(afterRun(lost, host('a'))).toEqual(entry);
   });
 
-  it('forgets an optional file that the run removed', () => {
+  it('drops an optional file that the run removed', () => {
     expect(afterRun(host('a'), host(), known, [{ path, kind: 'config', required: false }])).toBeUndefined();
   });
 
-  it('adopts the files of a node that had none', () => {
+  it('adopts the existing files of a node without a baseline', () => {
     expect(settled(undefined, tracked, host('b')).files).toEqual({
       [path]: { digest: digestOf('b'), mode: 0o644, adopted: true },
     });
@@ -41,9 +41,9 @@ describe('the baseline after a run', () => {
 describe('a stored baseline', () => {
   const stored = `{"schema":"barque-baseline/v1","files":{"${path}":{"digest":"${digestOf('a')}","mode":420,"text":"a"}}}`;
 
-  it('is read', () => expect(baselineIn(stored)).toEqual(known));
+  it('is parsed', () => expect(baselineIn(stored)).toEqual(known));
 
-  it('counts as absent if it is cut off, of a later version, or asks for a setuid file', () => {
+  it('is ignored if it is truncated, has a later schema, or has a setuid mode', () => {
     for (const text of [undefined, '', stored.slice(0, -1), stored.replace('/v1', '/v2'), stored.replace('420', '2541')])
       expect(baselineIn(text)).toBeUndefined();
     fc.assert(

@@ -7,11 +7,11 @@ export const largestCopy = 256 * 1024;
 export const largestBaseline = 4 * 1024 * 1024;
 
 const entry = z.strictObject({
-  /** Only of a configuration file, like the next three. */
+  /** This and the next three fields exist only for configuration files. */
   digest: digest.optional(),
   mode: z.int().min(0).max(0o777).optional(),
   text: z.string().max(largestCopy).optional(),
-  /** Barque found it there, and did not see it being written: it may have had edits already. */
+  /** The file predates the baseline, so it may already contain manual edits. */
   adopted: z.literal(true).optional(),
 });
 export type BaselineEntry = z.infer<typeof entry>;
@@ -20,7 +20,7 @@ export type BaselineEntry = z.infer<typeof entry>;
 export const baseline = z.strictObject({
   schema: z.literal('barque-baseline/v1'),
   files: z.record(z.string(), entry),
-  /** While a run lasts, and after one that was killed: the files at its start. What differs from these is the run's work. */
+  /** The files at the start of a run that is in progress or was killed. Any difference from these was made by that run. */
   pending: z.record(z.string(), z.string()).optional(),
 });
 export type Baseline = z.infer<typeof baseline>;
@@ -33,7 +33,7 @@ export interface FileState {
 }
 export type FileStates = ReadonlyMap<string, FileState>;
 
-/** Undefined if there is none, or if it is damaged. */
+/** Parses a baseline; undefined if it is missing or damaged. */
 export function baselineIn(text: string | undefined): Baseline | undefined {
   try {
     return baseline.safeParse(JSON.parse(text ?? '')).data;
@@ -47,19 +47,25 @@ export const snapshotOf = (files: FileStates): Record<string, string> =>
   Object.fromEntries([...files].flatMap(([path, state]) => (state.size > 0 ? [[path, state.digest ?? '']] : [])));
 
 /**
- * The baseline after a run. What changed during the run is Barque's work, so it replaces its entry; everything else keeps its entry, and so an
- * edit stays an edit. A file without an entry is adopted. New entries have no `text` yet.
+ * Computes the baseline after a run. A file that changed during the run was written by Barque, so its entry is replaced. Other
+ * entries stay, so manual edits still count as drift. A file without an entry is adopted. New entries have no `text` yet.
  */
 export function settled(before: Baseline | undefined, tracked: readonly TrackedFile[], files: FileStates): Baseline {
   const now = snapshotOf(files);
   const entries = tracked.flatMap(({ path, required }): [string, BaselineEntry][] => {
-    const known = before?.files[path];
+    const previous = before?.files[path];
     const isWritten = before?.pending !== undefined && before.pending[path] !== now[path];
-    const { digest: found, mode } = files.get(path) ?? {};
-    if (now[path] === undefined) return known && (required || !isWritten) ? [[path, known]] : [];
-    if (known && (!isWritten || known.digest === found)) return [[path, isWritten ? { ...known, adopted: undefined } : known]];
+    const { digest: currentDigest, mode } = files.get(path) ?? {};
+    if (now[path] === undefined) return previous && (required || !isWritten) ? [[path, previous]] : [];
+    if (previous && (!isWritten || previous.digest === currentDigest))
+      return [[path, isWritten ? { ...previous, adopted: undefined } : previous]];
     return [
-      [path, found === undefined || mode === undefined ? {} : { digest: found, mode, ...(!isWritten && { adopted: true }) }],
+      [
+        path,
+        currentDigest === undefined || mode === undefined
+          ? {}
+          : { digest: currentDigest, mode, ...(!isWritten && { adopted: true }) },
+      ],
     ];
   });
   return { schema: 'barque-baseline/v1', files: Object.fromEntries(entries) };

@@ -27,74 +27,75 @@ export function componentsOn(
   faulty: ReadonlySet<string>,
   isNotReady: (pod: string) => boolean,
 ): Components {
-  const { spec, node, view, tracked, seen } = examined;
+  const { spec, node, view, tracked, seen: inspection } = examined;
   const { layout } = node;
-  const lacks = (...paths: readonly string[]): boolean => paths.some((path) => faulty.has(path));
-  // without its own tools Barque cannot ask, and a server that listens may be well
-  const asked = (works: boolean, isBlind: boolean, port: number): Answer =>
-    works ? 'yes' : isBlind && listens(examined, port) ? 'unknown' : 'no';
+  const isAnyFaulty = (...paths: readonly string[]): boolean => paths.some((path) => faulty.has(path));
+  // without client binaries or credentials Barque cannot query, and a server that listens may be healthy
+  const probeResult = (works: boolean, cannotQuery: boolean, port: number): Answer =>
+    works ? 'yes' : cannotQuery && listens(examined, port) ? 'unknown' : 'no';
   const stacked = `${layout.kubernetesPki}/etcd`;
   const { ca, client } = etcdFilesOn(spec, layout);
   const etcdTools = [layout.etcdctl, ca, client.certificate, client.key, `${stacked}/ca.crt`];
-  const isEtcdBlind = lacks(...etcdTools, `${stacked}/healthcheck-client.crt`, `${stacked}/healthcheck-client.key`);
+  const cannotQueryEtcd = isAnyFaulty(...etcdTools, `${stacked}/healthcheck-client.crt`, `${stacked}/healthcheck-client.key`);
   const kubeconfigs: Readonly<Record<string, string>> = {
     'kube-controller-manager': layout.controllerManagerConf,
     'kube-scheduler': layout.schedulerConf,
   };
   const works = (pod: string): Answer => {
     if (pod === 'kube-apiserver')
-      return asked(view.api?.kind === 'answers', lacks(layout.adminConf, layout.kubectl), apiPort(spec));
+      return probeResult(view.api?.kind === 'answers', isAnyFaulty(layout.adminConf, layout.kubectl), apiPort(spec));
     // a stopped kubelet leaves its pods running, and their status outdated
-    if (!seen.running.has(pod) || (isActive(seen, layout.kubeletUnit) && isNotReady(`${pod}-${node.hostname}`))) return 'no';
-    // it keeps the kubeconfig that it was started with, which an expired file may have replaced
-    const end = seen.certificates.get(kubeconfigs[pod] ?? '') ?? Infinity;
-    return end < node.facts.clockMs ? 'unknown' : 'yes';
+    if (!inspection.running.has(pod) || (isActive(inspection, layout.kubeletUnit) && isNotReady(`${pod}-${node.hostname}`)))
+      return 'no';
+    // the pod still uses the kubeconfig that it started with, which may predate the expired file
+    const expiry = inspection.certificates.get(kubeconfigs[pod] ?? '') ?? Infinity;
+    return expiry < node.facts.clockMs ? 'unknown' : 'yes';
   };
   const pods = tracked.staticPods.filter((pod) => pod !== 'etcd' && isExpected(examined, manifestPath(layout, pod)));
   return new Map([
-    ...(node.master ? [['etcd', asked(isServing(view.etcd), isEtcdBlind, 2379)] as const] : []),
+    ...(node.master ? [['etcd', probeResult(isServing(view.etcd), cannotQueryEtcd, 2379)] as const] : []),
     ...pods.map((pod) => [pod, works(pod)] as const),
   ]);
 }
 
 /** The components of a node that do not work, except those that another finding of the node explains. */
 export function componentFindings(
-  { spec, node, seen }: ExaminedNode,
+  { spec, node, seen: inspection }: ExaminedNode,
   components: Components,
   others: readonly Diagnosis[],
 ): Diagnosis[] {
-  const isExplained = (user: string): boolean =>
+  const isExplained = (consumer: string): boolean =>
     others.some(({ problem: { code, params } }) => {
-      if (code === 'health.etcd-member-damaged') return user === etcdUser(spec, node.layout);
+      if (code === 'health.etcd-member-damaged') return consumer === etcdUser(spec, node.layout);
       return code === 'drift.file-lost'
-        ? params['path'] === manifestPath(node.layout, user)
-        : params['unit'] === user && code !== 'drift.unit-disabled';
+        ? params['path'] === manifestPath(node.layout, consumer)
+        : params['unit'] === consumer && code !== 'drift.unit-disabled';
     });
-  const passing = { mayPass: true } as const;
+  const transient = { mayPass: true } as const;
   return [...components].flatMap(([component, works]): Diagnosis[] => {
-    const user = component === 'etcd' ? etcdUser(spec, node.layout) : component;
-    if (works === 'yes' || isExplained(user)) return [];
+    const consumer = component === 'etcd' ? etcdUser(spec, node.layout) : component;
+    if (works === 'yes' || isExplained(consumer)) return [];
     if (works === 'unknown') return [unknown('redundancy', problem('health.not-observed', { what: component }))];
-    const where = { evidence: evidenceFor(seen, user) };
-    if (component === 'etcd') return [critical('redundancy', problem('health.etcd-member-down', {}, where), passing)];
+    const where = { evidence: evidenceFor(inspection, consumer) };
+    if (component === 'etcd') return [critical('redundancy', problem('health.etcd-member-down', {}, where), transient)];
     const isCore = controlPlanePods.some((pod) => pod === component);
     return [
       (isCore ? critical : warning)(
         node.master ? 'redundancy' : 'works',
         problem('health.component-down', { component }, where),
-        passing,
+        transient,
       ),
     ];
   });
 }
 
-/** The flags of a master's etcd member, if they were read. An interrupted repair has the manifest in another place. */
-export const etcdSettingsOn = ({ spec, node, seen }: ExaminedNode): string | undefined =>
+/** The flags of a master's etcd member, if they were read. After an interrupted repair the manifest is at another path. */
+export const etcdSettingsOn = ({ spec, node, seen: inspection }: ExaminedNode): string | undefined =>
   [etcdSettingsPath(spec, node.layout), markers.repair]
-    .map((path) => seen.texts.get(path))
+    .map((path) => inspection.texts.get(path))
     .find((text) => text !== undefined && text !== '');
 
-/** Somebody may have moved the member's data by hand. */
+/** Whether the member still uses the data directory in the spec; its data may have been moved by hand. */
 function usesRecordedDirectory(examined: ExaminedNode): boolean {
   const text = etcdSettingsOn(examined);
   if (text === undefined) return true;
@@ -109,13 +110,16 @@ const damages: Readonly<Record<string, EtcdDamage>> = {
   'etcd-member-removed': 'removed',
 };
 
-/** What is wrong with the data of a master's member. Silence alone proves nothing: there must be a missing file, or a line in its log. */
+/**
+ * Diagnoses the data of a master's etcd member. An unresponsive member alone is no evidence: it takes a missing file or a log
+ * line.
+ */
 export function etcdDamageOn(examined: ExaminedNode): EtcdDamage | undefined {
-  const { spec, node, view, seen } = examined;
+  const { spec, node, view, seen: inspection } = examined;
   if (!node.master || !usesRecordedDirectory(examined)) return undefined;
-  if ((seen.files.get(etcdDatabase(node))?.size ?? 0) === 0) return 'missing';
+  if ((inspection.files.get(etcdDatabase(node))?.size ?? 0) === 0) return 'missing';
   if (view.etcd !== undefined) return view.etcd.learner ? 'learner' : undefined;
-  const log = seen.logs.get(etcdUser(spec, node.layout)) ?? [];
+  const log = inspection.logs.get(etcdUser(spec, node.layout)) ?? [];
   const sinceLastStart = log.slice(log.findLastIndex((line) => line.includes('ready to serve client requests')) + 1);
   return causesIn(sinceLastStart).flatMap(({ cause }) => damages[cause.id] ?? [])[0];
 }

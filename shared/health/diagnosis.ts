@@ -16,31 +16,36 @@ export type Fix =
   | { readonly kind: 'add-on'; readonly object: string }
   | { readonly kind: 'hosts-entry' | 'images' | 'scale-dns' | 'spread-dns' };
 
-/** A finding, with what only Barque itself needs of it. */
+/** A finding, with internal details for repairs and preflight checks. */
 export interface Diagnosis extends Omit<HealthFinding, 'repair'> {
   readonly fix?: Fix | undefined;
-  /** The fix undoes what a person did, so it is made only on request. */
+  /** The fix reverts a manual change, so it is applied only on request. */
   readonly isEdit?: true;
-  /** It may end by itself, as it does while a host boots. */
+  /** The finding may be transient, for example while a host boots. */
   readonly mayPass?: true;
-  /** The host's kubelet would not survive a restart, and a repair does not change that by itself. */
+  /** The host's kubelet would not survive a restart, and a repair does not fix that automatically. */
   readonly blocksRestart?: true;
-  /** The host would not come back from a reboot either, although the finding answers another question. */
+  /** The host would not survive a reboot either, although the finding's `question` is not `reboot`. */
   readonly outlastsReboot?: true;
 }
 
-type More = Omit<Diagnosis, 'question' | 'severity' | 'problem'>;
+type Details = Omit<Diagnosis, 'question' | 'severity' | 'problem'>;
 
 const diagnosis =
   (severity: Diagnosis['severity']) =>
-  (question: Diagnosis['question'], problem: Problem, more: More = {}): Diagnosis => ({ question, severity, problem, ...more });
+  (question: Diagnosis['question'], problem: Problem, details: Details = {}): Diagnosis => ({
+    question,
+    severity,
+    problem,
+    ...details,
+  });
 
 export const critical = diagnosis('critical');
 export const warning = diagnosis('warning');
 export const unknown = diagnosis('unknown');
 export const advice = diagnosis('advice');
 
-export const when = <T>(holds: boolean, value: () => T): T[] => (holds ? [value()] : []);
+export const when = <T>(condition: boolean, value: () => T): T[] => (condition ? [value()] : []);
 
 export const findingOf = ({ question, severity, problem, fix, isEdit }: Diagnosis): HealthFinding => ({
   question,

@@ -11,13 +11,14 @@ import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts'
 import { type ExaminedNode, type Inspection, isFailing, markers } from './inspection.ts';
 import type { Tracked, TrackedFile } from './tracked.ts';
 
-type Compared = Pick<ExaminedNode, 'tracked'> & { readonly seen: Pick<Inspection, 'baseline' | 'files'> };
+type DriftInput = Pick<ExaminedNode, 'tracked'> & { readonly seen: Pick<Inspection, 'baseline' | 'files'> };
 
-/** The baseline that a node is compared with. The changes of a run that was killed are no drift. */
-export const entriesOf = ({ tracked, seen }: Compared): Readonly<Record<string, BaselineEntry>> =>
-  (seen.baseline?.pending ? settled(seen.baseline, tracked.files, seen.files) : seen.baseline)?.files ?? {};
+/** The baseline entries that a node is compared with. Changes by a run that was killed do not count as drift. */
+export const entriesOf = ({ tracked, seen: inspection }: DriftInput): Readonly<Record<string, BaselineEntry>> =>
+  (inspection.baseline?.pending ? settled(inspection.baseline, tracked.files, inspection.files) : inspection.baseline)?.files ??
+  {};
 
-export function editedFiles(examined: Compared): TrackedFile[] {
+export function editedFiles(examined: DriftInput): TrackedFile[] {
   const entries = entriesOf(examined);
   return examined.tracked.files.filter(({ path }) => {
     const [state, digest] = [examined.seen.files.get(path), entries[path]?.digest];
@@ -26,9 +27,9 @@ export function editedFiles(examined: Compared): TrackedFile[] {
 }
 
 /** How many files in the static pod directory are read, to see which pods they define. */
-const mostStrays = 20;
+const maxStrayManifests = 20;
 
-/** The files that the kubelet takes for manifests, and that are not Barque's. */
+/** The files in the static pod directory that the kubelet reads and Barque did not write. */
 export const strayManifests = (
   layout: HostLayout,
   { staticPods }: Tracked,
@@ -38,43 +39,43 @@ export const strayManifests = (
     .filter((name) => !name.startsWith('.') && !/\p{C}|\//u.test(name))
     .map((name) => `${layout.staticPods}/${name}`)
     .filter((path) => !staticPods.some((pod) => manifestPath(layout, pod) === path))
-    .slice(0, mostStrays);
+    .slice(0, maxStrayManifests);
 
 /** Whether a node has, or should have, the file at this path. */
-export function isExpected(examined: Compared, path: string): boolean {
+export function isExpected(examined: DriftInput, path: string): boolean {
   const file = examined.tracked.files.find((one) => one.path === path);
   return file !== undefined && (file.required || examined.seen.files.has(path) || path in entriesOf(examined));
 }
 
-/** The end of a log, as evidence for a finding. */
+/** The tail of a log, as evidence for a finding. */
 export const evidenceFor = ({ logs }: Pick<Inspection, 'logs'>, user: string): string[] =>
   diagnosticLines(logs.get(user) ?? [], 5);
 
 /** Compares a node's files, certificates and units with its baseline. @param now by the operator's clock, in ms since the epoch */
 export const driftOn = (examined: ExaminedNode, now: number): Diagnosis[] => [
-  ...lostFiles(examined),
+  ...lostFileFindings(examined),
   ...editedFiles(examined).map((file) =>
     advice('upkeep', problem('drift.file-edited', { path: file.path }), {
       fix: { kind: 'file', file, why: 'edited' },
       isEdit: true,
     }),
   ),
-  ...strays(examined),
-  ...certificates(examined, now),
-  ...units(examined),
+  ...strayManifestFindings(examined),
+  ...certificateFindings(examined, now),
+  ...unitFindings(examined),
 ];
 
-function lostFiles(examined: ExaminedNode): Diagnosis[] {
-  const { tracked, seen } = examined;
+function lostFileFindings(examined: ExaminedNode): Diagnosis[] {
+  const { tracked, seen: inspection } = examined;
   const entries = entriesOf(examined);
   return tracked.files.flatMap((file): Diagnosis[] => {
     const { path, user = '', required, isMinor } = file;
-    const size = seen.files.get(path)?.size;
-    const isInvalid = Number.isNaN(seen.certificates.get(path));
+    const size = inspection.files.get(path)?.size;
+    const isInvalid = Number.isNaN(inspection.certificates.get(path));
     const how = size === undefined ? 'missing' : size === 0 ? 'empty' : isInvalid ? 'invalid' : undefined;
     if (how === undefined || (how === 'missing' && !required && !(path in entries))) return [];
-    // the paused upgrade has it, and puts it back
-    if (path === manifestPath(examined.node.layout, 'kube-apiserver') && seen.files.has(markers.upgrade)) return [];
+    // a paused upgrade has moved the manifest, and restores it
+    if (path === manifestPath(examined.node.layout, 'kube-apiserver') && inspection.files.has(markers.upgrade)) return [];
     const found = problem('drift.file-lost', { path, how, user: isMinor ? '' : user });
     const fix = { kind: 'file', file, why: 'lost' } as const;
     return [isMinor ? advice('upkeep', found, { fix }) : warning(user.endsWith('.timer') ? 'upkeep' : 'reboot', found, { fix })];
@@ -83,7 +84,7 @@ function lostFiles(examined: ExaminedNode): Diagnosis[] {
 
 const pod = z.object({ metadata: z.object({ name: z.string() }) });
 
-function podIn(text = ''): string | undefined {
+function parsePodName(text = ''): string | undefined {
   try {
     return pod.safeParse(load(text, { maxAliases: 0, maxDepth: 50 })).data?.metadata.name;
   } catch {
@@ -91,12 +92,12 @@ function podIn(text = ''): string | undefined {
   }
 }
 
-const strays = ({ node, tracked, seen }: ExaminedNode): Diagnosis[] =>
-  strayManifests(node.layout, tracked, seen).map((path) => {
-    const name = podIn(seen.texts.get(path)) ?? '';
-    const shown = said().parse(path);
-    if (!tracked.staticPods.includes(name)) return advice('upkeep', problem('drift.manifest-foreign', { path: shown }));
-    return warning('reboot', problem('drift.manifest-copy', { path: shown, pod: name }), {
+const strayManifestFindings = ({ node, tracked, seen: inspection }: ExaminedNode): Diagnosis[] =>
+  strayManifests(node.layout, tracked, inspection).map((path) => {
+    const name = parsePodName(inspection.texts.get(path)) ?? '';
+    const safePath = said().parse(path);
+    if (!tracked.staticPods.includes(name)) return advice('upkeep', problem('drift.manifest-foreign', { path: safePath }));
+    return warning('reboot', problem('drift.manifest-copy', { path: safePath, pod: name }), {
       fix: { kind: 'manifest-copy', path, pod: name },
       isEdit: true,
     });
@@ -104,19 +105,19 @@ const strays = ({ node, tracked, seen }: ExaminedNode): Diagnosis[] =>
 
 const day = 86_400_000;
 
-function certificates({ tracked, seen, node }: ExaminedNode, now: number): Diagnosis[] {
+function certificateFindings({ tracked, seen: inspection, node }: ExaminedNode, now: number): Diagnosis[] {
   // a wrong clock on either side must not make valid certificates look expired
   const at = Math.min(now, node.facts.clockMs);
-  const ending = tracked.files
+  const expiring = tracked.files
     .flatMap((file) => {
-      const end = seen.certificates.get(file.path) ?? NaN;
+      const end = inspection.certificates.get(file.path) ?? NaN;
       const isDue = end - at < adviceDays.renew * day;
       return isDue ? [{ file, end, params: { path: file.path, until: new Date(end).toISOString().slice(0, 10) } }] : [];
     })
     .toSorted((a, b) => a.end - b.end);
-  const soon = ending.filter(({ file, end }) => file.leaf && end >= at);
+  const soon = expiring.filter(({ file, end }) => file.leaf && end >= at);
   return [
-    ...ending.flatMap(({ file, end, params }): Diagnosis[] => {
+    ...expiring.flatMap(({ file, end, params }): Diagnosis[] => {
       if (file.leaf === undefined)
         return [(end < at ? critical : advice)('reboot', problem('health.authority-expiring', params))];
       const fix = { kind: 'file', file, why: 'expired' } as const;
@@ -130,26 +131,26 @@ function certificates({ tracked, seen, node }: ExaminedNode, now: number): Diagn
   ];
 }
 
-function units(examined: ExaminedNode): Diagnosis[] {
-  const { tracked, seen } = examined;
+function unitFindings(examined: ExaminedNode): Diagnosis[] {
+  const { tracked, seen: inspection } = examined;
   return tracked.units.flatMap((unit): Diagnosis[] => {
-    const status = seen.units.get(unit);
+    const status = inspection.units.get(unit);
     if (status === undefined || !isExpected(examined, unitPath(unit))) return [];
     const [active, enabled] = [said(40).parse(status.active), said(40).parse(status.enabled)];
-    const isUpkeep = unit.endsWith('.timer');
+    const isTimer = unit.endsWith('.timer');
     const stopped = problem('drift.unit-stopped', { unit, state: active });
     return [
       ...when(active === 'inactive' || active === 'failed', () =>
-        (isUpkeep ? warning : critical)(isUpkeep ? 'upkeep' : 'works', stopped, { fix: { kind: 'start', unit } }),
+        (isTimer ? warning : critical)(isTimer ? 'upkeep' : 'works', stopped, { fix: { kind: 'start', unit } }),
       ),
       ...when(isFailing(status), () =>
-        critical('works', problem('health.unit-failing', { unit }, { evidence: evidenceFor(seen, unit) }), {
+        critical('works', problem('health.unit-failing', { unit }, { evidence: evidenceFor(inspection, unit) }), {
           mayPass: true,
           outlastsReboot: true,
         }),
       ),
-      // without its file it has no state, and the lost file is the finding
-      ...when(enabled !== 'enabled' && (seen.files.get(unitPath(unit))?.size ?? 0) > 0, () =>
+      // without its unit file it has no state, and the missing file is reported instead
+      ...when(enabled !== 'enabled' && (inspection.files.get(unitPath(unit))?.size ?? 0) > 0, () =>
         warning('reboot', problem('drift.unit-disabled', { unit, state: enabled }), { fix: { kind: 'enable', unit } }),
       ),
     ];

@@ -10,27 +10,33 @@ import { laterSysctlFiles, sysctls } from '../templates/sysctl.ts';
 import { advice, critical, type Diagnosis, warning, when } from './diagnosis.ts';
 import { dataDirectories, type ExaminedNode, fstab, hostnameFile, markers, mountUnitOf } from './inspection.ts';
 
-const shown = (text: string): string => said(100).parse(text);
+const sanitize = (text: string): string => said(100).parse(text);
 
 /** Findings about the operating system of a node: its name, address, disks, swap and kernel. */
 export const hostFindings = (examined: ExaminedNode): Diagnosis[] =>
-  [name, address, disks, mounts, swap, kernel, kubeletFlags].flatMap((check) => check(examined));
+  [checkHostname, checkAddress, checkDisks, checkMounts, checkSwap, checkKernel, checkKubeletFlags].flatMap((check) =>
+    check(examined),
+  );
 
-function name({ node: { hostname, facts }, seen }: ExaminedNode): Diagnosis[] {
+function checkHostname({ node: { hostname, facts }, seen: inspection }: ExaminedNode): Diagnosis[] {
   const running = facts.hostname.trim().toLowerCase();
-  const [atBoot = hostname] = linesOf(seen.texts.get(hostnameFile)).map((line) => line.toLowerCase());
-  const isNow = running !== hostname;
-  const params = { found: shown(isNow ? running : atBoot), expected: hostname, where: isNow ? 'now' : 'boot' } as const;
-  return when(isNow || atBoot !== hostname, () =>
+  const [atBoot = hostname] = configLines(inspection.texts.get(hostnameFile)).map((line) => line.toLowerCase());
+  const isRenamedNow = running !== hostname;
+  const params = {
+    found: sanitize(isRenamedNow ? running : atBoot),
+    expected: hostname,
+    where: isRenamedNow ? 'now' : 'boot',
+  } as const;
+  return when(isRenamedNow || atBoot !== hostname, () =>
     warning('reboot', problem('health.host-renamed', params), {
       fix: { kind: 'host', resources: [{ kind: 'hostname', hostname }] },
       isEdit: true,
-      ...(isNow && { blocksRestart: true }),
+      ...(isRenamedNow && { blocksRestart: true }),
     }),
   );
 }
 
-function address({ spec, node: { card, facts, nodeAddress }, seen }: ExaminedNode): Diagnosis[] {
+function checkAddress({ spec, node: { card, facts, nodeAddress }, seen: inspection }: ExaminedNode): Diagnosis[] {
   const found = facts.cards
     .flatMap(({ addresses }) => addresses.map((one) => one.address))
     .filter((one) => !one.startsWith('127.'));
@@ -40,84 +46,86 @@ function address({ spec, node: { card, facts, nodeAddress }, seen }: ExaminedNod
         blocksRestart: true,
       }),
     ),
-    ...when(seen.isAddressDynamic, () => advice('reboot', problem('health.address-dynamic', { address: nodeAddress }))),
-    ...when(!seen.knowsEndpoint, () =>
+    ...when(inspection.isAddressDynamic, () => advice('reboot', problem('health.address-dynamic', { address: nodeAddress }))),
+    ...when(!inspection.knowsEndpoint, () =>
       warning('reboot', problem('health.hosts-entry', { name: spec.endpoint.address }), { fix: { kind: 'hosts-entry' } }),
     ),
   ];
 }
 
 /** With less free space, in bytes, not even a repair's files can be written. */
-const leastFree = 16 * 1024 * 1024;
-/** With less than this part free, the kubelet deletes images. */
+const minFreeBytes = 16 * 1024 * 1024;
+/** The kubelet garbage-collects images when less than this fraction is free. */
 const lowSpace = 0.15;
 
-const mountsOf = ({ node }: ExaminedNode, more: readonly string[] = []) => [
+const dataMounts = ({ node }: ExaminedNode, more: readonly string[] = []) => [
   ...new Set([...dataDirectories(node), ...more].flatMap((path) => mountOf(path, node.facts.mounts) ?? [])),
 ];
 
-const disks = (examined: ExaminedNode): Diagnosis[] =>
-  mountsOf(examined, [barqueFiles.config, barqueFiles.state]).flatMap(
+const checkDisks = (examined: ExaminedNode): Diagnosis[] =>
+  dataMounts(examined, [barqueFiles.config, barqueFiles.state]).flatMap(
     ({ path: mounted, freeBytes: free, sizeBytes: size, options }) => {
-      const path = shown(mounted);
+      const path = sanitize(mounted);
       const low = problem('health.disk-low', { path, free, size });
       if (options?.includes('ro'))
         return [critical('works', problem('health.disk-read-only', { path }), { blocksRestart: true })];
       if (size === 0 || free >= lowSpace * size) return [];
       return [
         free < littleSpace * size
-          ? critical('works', low, free < leastFree ? { blocksRestart: true } : {})
+          ? critical('works', low, free < minFreeBytes ? { blocksRestart: true } : {})
           : advice('works', low),
       ];
     },
   );
 
-const linesOf = (text = ''): string[] =>
+const configLines = (text = ''): string[] =>
   text
     .split('\n')
     .map((line) => line.trim())
     .filter((line) => line !== '' && !line.startsWith('#'));
 
-/** The entries of /etc/fstab that a boot uses. */
-const bootEntries = ({ seen }: ExaminedNode) =>
-  linesOf(seen.texts.get(fstab))
+/** The entries of /etc/fstab that are mounted at boot. */
+const bootEntries = ({ seen: inspection }: ExaminedNode) =>
+  configLines(inspection.texts.get(fstab))
     .map((line) => line.split(/\s+/))
     .map(([source = '', path = '', type = '', options = '']) => ({ source, path: path.replace(/(?<=.)\/$/, ''), type, options }))
     .filter(({ options }) => !options.split(',').includes('noauto'));
 
-function mounts(examined: ExaminedNode): Diagnosis[] {
-  const { node, seen } = examined;
+function checkMounts(examined: ExaminedNode): Diagnosis[] {
+  const { node, seen: inspection } = examined;
   const listed = bootEntries(examined).filter(({ path }) => path.startsWith('/'));
   const absent = dataDirectories(node)
     .flatMap((directory) => mountOf(directory, listed) ?? [])
-    .filter(({ path }) => path !== '/' && !seen.mounted.has(path));
-  // a container's manager mounts its disks, and ZFS its own
-  const transient = (seen.files.has(markers.container) ? [] : mountsOf(examined)).filter(
+    .filter(({ path }) => path !== '/' && !inspection.mounted.has(path));
+  // in a container the runtime mounts the disks, and ZFS mounts its own
+  const transient = (inspection.files.has(markers.container) ? [] : dataMounts(examined)).filter(
     ({ path, type }) =>
-      path !== '/' && type !== 'zfs' && !listed.some((one) => one.path === path) && !seen.files.has(mountUnitOf(path)),
+      path !== '/' && type !== 'zfs' && !listed.some((one) => one.path === path) && !inspection.files.has(mountUnitOf(path)),
   );
   return [
     ...[...new Set(absent)].map(({ path }) =>
-      critical('works', problem('health.mount-missing', { path: shown(path) }), { blocksRestart: true }),
+      critical('works', problem('health.mount-missing', { path: sanitize(path) }), { blocksRestart: true }),
     ),
-    ...transient.map(({ path }) => warning('reboot', problem('health.mount-transient', { path: shown(path) }))),
+    ...transient.map(({ path }) => warning('reboot', problem('health.mount-transient', { path: sanitize(path) }))),
   ];
 }
 
 /** What has turned swap on, or will at the next boot. */
 export function swapSources(examined: ExaminedNode): string[] {
   const lines = bootEntries(examined).filter(({ type }) => type === 'swap');
-  const sources = [...lines.map(({ source }) => `${fstab}: ${source}`), ...examined.seen.swapUnits].slice(0, 10).map(shown);
+  const sources = [...lines.map(({ source }) => `${fstab}: ${source}`), ...examined.seen.swapUnits].slice(0, 10).map(sanitize);
   return [...sources, ...when(examined.node.facts.swapBytes > 0, () => '/proc/swaps')];
 }
 
-function swap(examined: ExaminedNode): Diagnosis[] {
-  const { node, seen } = examined;
+function checkSwap(examined: ExaminedNode): Diagnosis[] {
+  const { node, seen: inspection } = examined;
   const sources = swapSources(examined);
   const isTolerated =
-    /^failSwapOn: *false/m.test(seen.texts.get(node.layout.kubeletConfig) ?? '') ||
+    /^failSwapOn: *false/m.test(inspection.texts.get(node.layout.kubeletConfig) ?? '') ||
     examined.spec.merge.kubeadm.kubelet['failSwapOn'] === false ||
-    `${node.facts.kubeletArguments ?? ''} ${seen.texts.get(node.layout.kubeletFlags) ?? ''}`.includes('--fail-swap-on=false');
+    `${node.facts.kubeletArguments ?? ''} ${inspection.texts.get(node.layout.kubeletFlags) ?? ''}`.includes(
+      '--fail-swap-on=false',
+    );
   return when(sources.length > 0 && !isTolerated, () =>
     warning('reboot', problem('health.swap', { sources }), {
       fix: { kind: 'host', resources: [{ kind: 'swap-off' }] },
@@ -127,23 +135,25 @@ function swap(examined: ExaminedNode): Diagnosis[] {
   );
 }
 
-function kernel({ node: { facts }, seen }: ExaminedNode): Diagnosis[] {
-  const unavailable = (facts.missingModules ?? []).filter((one) => seen.modulesOff.includes(one));
-  const loadable = seen.modulesOff.filter((one) => !unavailable.includes(one));
-  const off = sysctls.filter(({ key }) => seen.sysctlsOff.includes(key) && (unavailable.length === 0 || !key.includes('bridge')));
+function checkKernel({ node: { facts }, seen: inspection }: ExaminedNode): Diagnosis[] {
+  const unavailable = (facts.missingModules ?? []).filter((one) => inspection.modulesOff.includes(one));
+  const loadable = inspection.modulesOff.filter((one) => !unavailable.includes(one));
+  const off = sysctls.filter(
+    ({ key }) => inspection.sysctlsOff.includes(key) && (unavailable.length === 0 || !key.includes('bridge')),
+  );
   const resources = [
     ...loadable.map((one) => ({ kind: 'module', name: one }) as const),
     ...off.map((one) => ({ kind: 'sysctl', ...one }) as const),
   ];
   const overrides = laterSysctlFiles(facts).flatMap((path) => {
-    const lines = linesOf(seen.texts.get(path));
+    const lines = configLines(inspection.texts.get(path));
     const keys = sysctls.flatMap(({ key, value }) => {
       const assignment = new RegExp(assignmentOf(key));
       const last = lines.findLast((line) => assignment.test(line));
       return last !== undefined && last.replace(assignment, '') !== value ? [key] : [];
     });
     return when(keys.length > 0, () =>
-      warning('reboot', problem('health.sysctl-overridden', { path: shown(path), keys }), {
+      warning('reboot', problem('health.sysctl-overridden', { path: sanitize(path), keys }), {
         fix: { kind: 'host', resources: [{ kind: 'sysctl-conf', path, settings: sysctls }] },
         isEdit: true,
       }),
@@ -162,9 +172,9 @@ function kernel({ node: { facts }, seen }: ExaminedNode): Diagnosis[] {
   ];
 }
 
-function kubeletFlags({ spec, node }: ExaminedNode): Diagnosis[] {
-  const given = new Set(node.facts.kubeletArguments?.match(/(?<=(?:^|[\s"'])--)[a-z0-9-]+/g));
+function checkKubeletFlags({ spec, node }: ExaminedNode): Diagnosis[] {
+  const configured = new Set(node.facts.kubeletArguments?.match(/(?<=(?:^|[\s"'])--)[a-z0-9-]+/g));
   const removed = removals.filter((one) => one.minor <= minor(spec)).flatMap(({ flags }) => flags.kubelet);
-  const flags = removed.filter((flag) => given.has(flag)).map((flag) => `--${flag}`);
+  const flags = removed.filter((flag) => configured.has(flag)).map((flag) => `--${flag}`);
   return when(flags.length > 0, () => warning('reboot', problem('health.kubelet-flags', { flags }), { blocksRestart: true }));
 }

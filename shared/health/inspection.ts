@@ -23,11 +23,11 @@ export interface Inspection {
   readonly units: ReadonlyMap<string, UnitStatus>;
   /** The static pods that have a running container. */
   readonly running: ReadonlySet<string>;
-  /** The end of each certificate in ms since the epoch, by path; NaN if the file holds none. */
+  /** The expiry of each certificate in ms since the epoch, by path; NaN if the file holds none. */
   readonly certificates: ReadonlyMap<string, number>;
-  /** Small files of the host, and those that a symptom made worth reading. */
+  /** The contents of small host files, and of files that were read to diagnose a symptom. */
   readonly texts: ReadonlyMap<string, string>;
-  /** The end of the log of each unit or static pod that fails. */
+  /** The log tail of each failing unit or static pod. */
   readonly logs: ReadonlyMap<string, readonly string[]>;
   /** The kernel modules that are not loaded, and the kernel parameters that are not on. */
   readonly modulesOff: readonly string[];
@@ -37,7 +37,7 @@ export interface Inspection {
   /** Every mount point; the facts have only those that df lists. */
   readonly mounted: ReadonlySet<string>;
   readonly isAddressDynamic: boolean;
-  /** False if the nodes know the endpoint only by a name, and /etc/hosts lacks it. */
+  /** False if the endpoint is only a DNS name, and that name is missing from /etc/hosts. */
   readonly knowsEndpoint: boolean;
   /** Whether the cluster's DNS answered a query from the host; undefined if none could be sent. */
   readonly resolves: boolean | undefined;
@@ -55,7 +55,7 @@ export interface ExaminedNode {
 export const fstab = '/etc/fstab';
 export const hostnameFile = '/etc/hostname';
 
-/** Files whose existence tells something. */
+/** Files whose existence indicates a state of the host. */
 export const markers = {
   container: '/run/systemd/container',
   restore: `${barqueFiles.stoppedManifests}/barque-restore-kube-apiserver.yaml`,
@@ -80,19 +80,19 @@ export const mountUnitOf = (path: string): string =>
 
 export const isActive = ({ units }: Pick<Inspection, 'units'>, unit: string): boolean => units.get(unit)?.active === 'active';
 
-/** systemd keeps restarting it. */
+/** Whether a unit is in a restart loop. */
 export const isFailing = ({ active, sub }: UnitStatus): boolean => active === 'activating' && sub.startsWith('auto-restart');
 
-/** The pod and name of every running container. It needs no containerd, which its containers outlive. */
+/** Prints the pod and name of every running container. It works without containerd, because containers outlive it. */
 export const runningQuery = (layout: HostLayout): string[] => [
   ...['find', containerBundles(layout), '-mindepth', '2', '-maxdepth', '2', '-name', 'config.json'],
   ...['-exec', 'grep', '-H', '-o', '-E', '"io.kubernetes.cri.(container|sandbox)-name":"[^"]*"', '{}', '+'],
 ];
 
-/** The static pods of a node in an answer to `runningQuery`. Their containers have the names of their pods. */
-export function runningIn(answer: string, hostname: string): Set<string> {
+/** Parses a node's running static pods from the output of `runningQuery`. Their containers are named after their pods. */
+export function runningIn(output: string, hostname: string): Set<string> {
   const lines = [
-    ...answer.matchAll(/([0-9a-f]{64})\/config\.json:"io\.kubernetes\.cri\.(container|sandbox)-name":"([^"\n]*)"$/gm),
+    ...output.matchAll(/([0-9a-f]{64})\/config\.json:"io\.kubernetes\.cri\.(container|sandbox)-name":"([^"\n]*)"$/gm),
   ];
   const pods = new Map(lines.flatMap(([, id, key, name]) => (key === 'sandbox' ? [[id, name] as const] : [])));
   return new Set(
@@ -100,21 +100,21 @@ export function runningIn(answer: string, hostname: string): Set<string> {
   );
 }
 
-/** Follows links, and reads no content. */
+/** Prints file sizes. It follows symlinks, and reads no content. */
 export const sizesQuery = (paths: readonly string[]): string[] => ['stat', '-L', '-c', '%s %n', ...paths];
 
-export const sizesIn = (answer: string): Map<string, number> =>
-  new Map([...answer.matchAll(/^(\d{1,15}) (\/.*)$/gm)].map(([, size, path = '']) => [path, Number(size)]));
+export const sizesIn = (output: string): Map<string, number> =>
+  new Map([...output.matchAll(/^(\d{1,15}) (\/.*)$/gm)].map(([, size, path = '']) => [path, Number(size)]));
 
-/** The end of the log of a unit, or of a static pod's latest containers. */
-export const logQuery = (user: string, { storage }: SiteNode): string[] =>
-  user.endsWith('.service')
-    ? ['journalctl', '--unit', user, '--lines', '200', '--no-pager', '--output', 'cat']
+/** Prints the log tail of a unit, or of a static pod's latest containers. */
+export const logQuery = (consumer: string, { storage }: SiteNode): string[] =>
+  consumer.endsWith('.service')
+    ? ['journalctl', '--unit', consumer, '--lines', '200', '--no-pager', '--output', 'cat']
     : [
         'find',
         storage.logs,
         '-path',
-        `*/kube-system_${user}-*/${user}/*.log`,
+        `*/kube-system_${consumer}-*/${consumer}/*.log`,
         '-mmin',
         '-10',
         '-exec',
@@ -127,9 +127,9 @@ export const logQuery = (user: string, { storage }: SiteNode): string[] =>
 
 const criPrefix = /^(\S{20,40}) std(?:err|out) [FP] /;
 
-/** An answer to `logQuery` in the order of time, without containerd's prefixes. Each restart of a container has its own file. */
-export function logIn(answer: string): string {
-  const lines = answer.split('\n').map((line) => ({ at: Date.parse(criPrefix.exec(line)?.[1] ?? '') || 0, line }));
+/** Sorts the output of `logQuery` by time, and strips containerd's prefixes. Each container restart has its own log file. */
+export function logIn(output: string): string {
+  const lines = output.split('\n').map((line) => ({ at: Date.parse(criPrefix.exec(line)?.[1] ?? '') || 0, line }));
   return lines
     .toSorted((a, b) => a.at - b.at)
     .map(({ line }) => line.replace(criPrefix, ''))

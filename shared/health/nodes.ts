@@ -10,7 +10,7 @@ import { declarationOfHost } from '../spec/endpoint-hosts.ts';
 
 const pressures = ['DiskPressure', 'MemoryPressure', 'PIDPressure', 'NetworkUnavailable'];
 
-/** What Kubernetes says of a node. @param identity absent for a node that somebody joined by hand */
+/** Findings from a Node object. @param identity absent for a node that was joined by hand */
 export function nodeObjectFindings(
   object: KubeNode,
   identity: NodeIdentity | undefined,
@@ -18,41 +18,43 @@ export function nodeObjectFindings(
 ): Diagnosis[] {
   const { name: node, ready, address, cordoned } = object;
   const { conditions = [], message = '' } = workloads?.nodes.get(node) ?? {};
-  const pressed = conditions.filter((one) => pressures.includes(one));
+  const activePressures = conditions.filter((one) => pressures.includes(one));
   const expected = identity?.nodeAddress ?? address;
   return [
     ...when(!ready, () => critical('works', problem('health.node-not-ready', { node, reason: message }), { mayPass: true })),
     ...when(address !== expected, () =>
       critical('works', problem('health.node-address', { reported: address, expected }), { mayPass: true }),
     ),
-    ...when(pressed.length > 0, () => critical('works', problem('health.node-pressure', { conditions: pressed }))),
+    ...when(activePressures.length > 0, () =>
+      critical('works', problem('health.node-pressure', { conditions: activePressures })),
+    ),
     ...when(cordoned === true, () => advice('works', problem('health.node-cordoned', { node }))),
     ...when(conditions.includes(autoRenewal.condition), () => advice('upkeep', problem('health.renewal-failed', {}))),
   ];
 }
 
-const refusals = /^(root\.|secrets\.|ssh\.(login-|credential-|method-|password-|key-|agent-|secret-))/;
+const loginErrorCodes = /^(root\.|secrets\.|ssh\.(login-|credential-|method-|password-|key-|agent-|secret-))/;
 
-/** Why a host was not examined. It counts as failed only if Kubernetes sees that too. */
-export function unreachedFinding(why: Problem | undefined, object: Pick<KubeNode, 'ready'> | undefined): Diagnosis {
-  const code = why?.code ?? '';
+/** Why a host could not be inspected. It counts as failed only if its node is also NotReady. */
+export function unreachedFinding(cause: Problem | undefined, object: Pick<KubeNode, 'ready'> | undefined): Diagnosis {
+  const code = cause?.code ?? '';
   if (code.startsWith('ssh.host-key')) return unknown('works', problem('health.login-refused', { reason: 'host-key' }));
-  if (refusals.test(code)) return unknown('works', problem('health.login-refused', { reason: 'login' }));
+  if (loginErrorCodes.test(code)) return unknown('works', problem('health.login-refused', { reason: 'login' }));
   if (code.startsWith('node.')) return unknown('works', problem('health.not-observed', { what: code }));
   const found = problem('health.host-unreachable', { node: object?.ready === true ? 'ready' : 'other' });
   return (object?.ready === false ? critical : unknown)('works', found);
 }
 
-/** In ms. The measurement includes the delay of a busy host. */
-const largestSkew = 10_000;
+/** The tolerated clock skew, in ms. The measurement includes the delay of a busy host. */
+const maxSkewMs = 10_000;
 
-/** The hosts whose clocks differ from those of most others. This computer's clock decides between two. */
+/** The hosts whose clocks differ from the median. The operator's clock breaks ties. */
 export function clockFindings(nodes: readonly ExaminedNode[]): Diagnosis[] {
   const skews = nodes.map(({ node }) => node.facts.skewMs).toSorted((a, b) => a - b);
   const middle = skews.slice(Math.floor((skews.length - 1) / 2), Math.floor(skews.length / 2) + 1);
   const [median = 0] = middle.toSorted((a, b) => Math.abs(a) - Math.abs(b));
   return nodes.flatMap(({ node: { name: host, facts } }) =>
-    when(Math.abs(facts.skewMs - median) > largestSkew, () =>
+    when(Math.abs(facts.skewMs - median) > maxSkewMs, () =>
       critical('works', problem('health.clock', { seconds: Math.round((facts.skewMs - median) / 1000) }, { host }), {
         mayPass: true,
       }),
@@ -60,13 +62,14 @@ export function clockFindings(nodes: readonly ExaminedNode[]): Diagnosis[] {
   );
 }
 
-/** Findings about the endpoint's own hosts. */
+/** Findings about the endpoint hosts. */
 export function endpointHostFindings(status: ClusterStatus): Diagnosis[] {
   const { apiServers, problems } = status;
   return endpointHostsIn(status).flatMap(({ host, state, pool }): Diagnosis[] => {
-    const why = problems.find((one) => one.host === host);
+    const cause = problems.find((one) => one.host === host);
     // most operations do not connect to them
-    if (state === 'unknown') return why ? [onHost(host, { ...unreachedFinding(why, undefined), question: 'redundancy' })] : [];
+    if (state === 'unknown')
+      return cause ? [onHost(host, { ...unreachedFinding(cause, undefined), question: 'redundancy' })] : [];
     const missing = apiServers.map((one) => one.host).filter((master) => !pool.includes(master));
     return when(missing.length > 0, () =>
       warning('redundancy', declarationOfHost(host).problems.missingBackends(host, missing), { mayPass: true }),

@@ -1,6 +1,6 @@
 import { allOf, type Answer, type ControlPlanePart, controlPlaneParts, type MasterLoss } from '../cluster/health-report.ts';
 
-/** What one master contributes now. */
+/** The current state of one master's components. */
 export interface MasterParts {
   readonly host: string;
   /** Its etcd member votes and has a leader. */
@@ -10,13 +10,13 @@ export interface MasterParts {
   readonly controllerManager: Answer;
   /** Requests to the endpoint can reach it: it can take the VIP, or is in the load balancer's pool. */
   readonly takesTraffic: Answer;
-  /** It passes requests on to the other API servers. */
+  /** Its load balancer forwards requests to the other API servers. */
   readonly forwards: Answer;
 }
 
 export interface ControlPlane {
   readonly masters: readonly MasterParts[];
-  /** In etcd's member list, whether they answer or not. */
+  /** The number of voters in etcd's member list, whether they answer or not. */
   readonly voters: number;
   /** The nodes with a Ready DNS pod, by their names in the spec; `any` if the cluster has its own DNS, or none. */
   readonly dns: readonly string[] | 'any' | 'unknown';
@@ -25,14 +25,14 @@ export interface ControlPlane {
 const anyOf = (answers: readonly Answer[]): Answer =>
   answers.includes('yes') ? 'yes' : answers.includes('unknown') ? 'unknown' : 'no';
 
-/** What the cluster would have without these masters. */
+/** Which components would still work without these masters. */
 export function partsWithout({ masters, voters, dns }: ControlPlane, lost: readonly string[]): Record<ControlPlanePart, Answer> {
   const rest = masters.filter(({ host }) => !lost.includes(host));
-  const has = (of: (master: MasterParts) => readonly Answer[]): Answer => anyOf(rest.map((master) => allOf(of(master))));
-  const isMajority = (...answers: Answer[]): boolean => rest.filter(({ votes }) => answers.includes(votes)).length > voters / 2;
+  const has = (select: (master: MasterParts) => readonly Answer[]): Answer => anyOf(rest.map((master) => allOf(select(master))));
+  const hasQuorum = (...answers: Answer[]): boolean => rest.filter(({ votes }) => answers.includes(votes)).length > voters / 2;
   const anyApiServer = has(({ apiServer }) => [apiServer]);
   return {
-    quorum: isMajority('yes') ? 'yes' : isMajority('yes', 'unknown') ? 'unknown' : 'no',
+    quorum: hasQuorum('yes') ? 'yes' : hasQuorum('yes', 'unknown') ? 'unknown' : 'no',
     'api-server': anyApiServer,
     endpoint: has(({ takesTraffic, apiServer, forwards }) => [takesTraffic, anyOf([apiServer, allOf([forwards, anyApiServer])])]),
     // both talk only to the API server on their own master
@@ -50,10 +50,10 @@ export const lossesOf = (plane: ControlPlane): MasterLoss[] =>
     return { host, survives, lacks: survives === 'yes' ? [] : controlPlaneParts.filter((part) => parts[part] === survives) };
   });
 
-/** With more masters, the combinations are not tried, and no more than this many losses are promised. */
-const mostLosses = 3;
+/** The maximum number of simultaneous losses that is checked, to bound the combinations. */
+const maxLosses = 3;
 
-/** How many masters can be lost, whichever they are. */
+/** How many arbitrary masters can be lost. */
 export function toleratedBy(plane: ControlPlane): number {
   const hosts = plane.masters.map(({ host }) => host);
   const survives = (lost: readonly string[], from: number, more: number): boolean =>
@@ -61,6 +61,6 @@ export function toleratedBy(plane: ControlPlane): number {
       ? allOf(Object.values(partsWithout(plane, lost))) === 'yes'
       : hosts.slice(from).every((host, at) => survives([...lost, host], from + at + 1, more - 1));
   let count = 0;
-  while (count < Math.min(mostLosses, hosts.length - 1) && survives([], 0, count + 1)) count++;
+  while (count < Math.min(maxLosses, hosts.length - 1) && survives([], 0, count + 1)) count++;
   return count;
 }

@@ -19,19 +19,19 @@ import { startupProbePatches } from '../templates/startup-probes.ts';
 import { sysctlFile } from '../templates/sysctl.ts';
 import { unmanagedNics } from '../templates/unmanaged-nics.ts';
 
-/** A file of Barque's or kubeadm's on a node. */
+/** A file that Barque or kubeadm wrote on a node. */
 export interface TrackedFile {
   readonly path: string;
   /**
    * Only `config` is compared and copied. The others must exist: a `credential` is renewed on the node and never copied, a
-   * `program` is too large to hash at every status, and `cni` is written by the pod network's own pod.
+   * `program` (a binary) is too large to hash at every status, and `cni` is written by the pod network's own pod.
    */
   readonly kind: 'config' | 'credential' | 'program' | 'cni';
   /** The unit or static pod that reads it; absent if only tools do. */
   readonly user?: string | undefined;
-  /** Whether every release has written it. Another file is missed only if the baseline has it. */
+  /** Whether every release has written it. Other files count as missing only if the baseline lists them. */
   readonly required: boolean;
-  /** Its loss harms nothing that runs, and no boot. */
+  /** Losing it affects neither running services nor the next boot. */
   readonly isMinor?: true;
   /** The certificate that it holds, or whose key it holds. */
   readonly leaf?: Leaf;
@@ -39,10 +39,10 @@ export interface TrackedFile {
   readonly certificate?: 'pem' | 'with-key' | 'kubeconfig';
 }
 
-/** What a node must have. */
+/** The files, units and static pods that a node must have. */
 export interface Tracked {
   readonly files: readonly TrackedFile[];
-  /** In the order in which they are started. One that has no unit file is not expected. */
+  /** The units in start order. A unit without a unit file is not expected. */
   readonly units: readonly string[];
   readonly staticPods: readonly string[];
 }
@@ -55,13 +55,13 @@ export const etcdSettingsPath = (spec: ClusterSpec, host: HostLayout): string =>
 
 const kubelet = layout.kubeletUnit;
 const pki = layout.kubernetesPki;
-const of =
+const filesOfKind =
   (kind: TrackedFile['kind']) =>
   (user: string | undefined, ...paths: readonly string[]): TrackedFile[] =>
     paths.map((path) => ({ path, kind, user, required: true }));
-const [config, credential] = [of('config'), of('credential')];
-const programs = (user: string | undefined, ...names: readonly string[]): TrackedFile[] =>
-  of('program')(user, ...names.map((name) => `${layout.bin}/${name}`));
+const [config, credential] = [filesOfKind('config'), filesOfKind('credential')];
+const binaries = (user: string | undefined, ...names: readonly string[]): TrackedFile[] =>
+  filesOfKind('program')(user, ...names.map((name) => `${layout.bin}/${name}`));
 const authority = (user: string, path: string): TrackedFile[] => [
   { path, kind: 'credential', user, required: true, certificate: 'pem' },
 ];
@@ -70,11 +70,11 @@ const minor = (files: readonly TrackedFile[]): TrackedFile[] => optional(files).
 
 /**
  * What a node of a recorded cluster must have. After an unfinished apply, a file is required only if every attempted spec has it.
- * @param more a spec that is being applied
+ * @param pendingSpecs specs that are being applied
  */
-export function trackedOn(record: ClusterRecord, node: SiteNode, more: readonly ClusterSpec[] = []): Tracked {
+export function trackedOn(record: ClusterRecord, node: SiteNode, pendingSpecs: readonly ClusterSpec[] = []): Tracked {
   const hasSkips = record.left?.some((step) => step.endsWith(`/${node.name}`)) === true;
-  const all = [...specsIn(record), ...more].map((spec) => trackedBy(spec, node, hasSkips));
+  const all = [...specsIn(record), ...pendingSpecs].map((spec) => trackedForSpec(spec, node, hasSkips));
   const files = new Map(all.flatMap((one) => one.files).map((file) => [file.path, file]));
   const isRequired = (path: string): boolean => all.every((one) => one.files.some((file) => file.path === path && file.required));
   return {
@@ -84,16 +84,18 @@ export function trackedOn(record: ClusterRecord, node: SiteNode, more: readonly 
   };
 }
 
-function trackedBy(spec: ClusterSpec, node: SiteNode, hasSkips: boolean): Tracked {
+function trackedForSpec(spec: ClusterSpec, node: SiteNode, hasSkips: boolean): Tracked {
   const runtime = runtimeOf(spec.runtime).unit;
   const endpointPods = (endpointOf(spec.endpoint).pods ?? []).filter(({ on }) => (on === 'masters') === node.master);
-  const ofEndpoint = endpointPods.flatMap(({ name, files }) => config(name, ...files, manifestPath(layout, name)));
+  const endpointFiles = endpointPods.flatMap(({ name, files }) => config(name, ...files, manifestPath(layout, name)));
   const unlessSkipped = (files: TrackedFile[]): TrackedFile[] => (hasSkips ? optional(files) : files);
   const isStacked = spec.etcd.topology === 'stacked';
   const files = [
     ...nodeFiles(spec, node),
     ...leavesOf({ spec, nodes: [node] }).flatMap((leaf) => leafFiles(spec, leaf)),
-    ...(node.master ? [...masterFiles(spec), ...ofEndpoint, ...unlessSkipped(upkeepFiles(spec))] : unlessSkipped(ofEndpoint)),
+    ...(node.master
+      ? [...masterFiles(spec), ...endpointFiles, ...unlessSkipped(skippableFiles(spec))]
+      : unlessSkipped(endpointFiles)),
   ];
   const units = [runtime, firewallUnit, layout.etcdUnit, kubelet, layout.registryUnit, scheduledBackups.timer, autoRenewal.timer];
   return {
@@ -110,9 +112,9 @@ function nodeFiles(spec: ClusterSpec, { facts }: SiteNode): TrackedFile[] {
   const runtime = runtimeOf(spec.runtime);
   const network = networkOf(spec.network.plugin);
   return [
-    ...programs(runtime.unit, ...runtime.programs),
-    ...kubernetesPrograms.flatMap((name) => programs(name === 'kubelet' ? kubelet : undefined, name)),
-    ...of('program')('CNI', ...network.programs.map((name) => `${layout.cniBin}/${name.replace('cni-', '')}`)),
+    ...binaries(runtime.unit, ...runtime.programs),
+    ...kubernetesPrograms.flatMap((name) => binaries(name === 'kubelet' ? kubelet : undefined, name)),
+    ...filesOfKind('program')('CNI', ...network.programs.map((name) => `${layout.cniBin}/${name.replace('cni-', '')}`)),
     ...config(runtime.unit, layout.containerdConfig, unitPath(runtime.unit)),
     ...config(kubelet, unitPath(kubelet), `${unitPath(kubelet)}.d/10-kubeadm.conf`, layout.kubeletConfig, layout.kubeletFlags),
     ...credential(kubelet, layout.kubeletConf),
@@ -125,7 +127,7 @@ function nodeFiles(spec: ClusterSpec, { facts }: SiteNode): TrackedFile[] {
       : optional(config(firewallUnit, firewallPaths.rules, firewallPaths.script, unitPath(firewallUnit)))),
     ...(facts.cniConfigurations === undefined || network.daemonSet === undefined
       ? []
-      : of('cni')('CNI', `/etc/cni/net.d/${network.configuration}`)),
+      : filesOfKind('cni')('CNI', `/etc/cni/net.d/${network.configuration}`)),
     ...minor([
       ...[runtime.unit, kubelet, layout.etcdUnit].flatMap((unit) => config(undefined, noProxyDropIn(unit).path)),
       ...config(
@@ -144,15 +146,15 @@ function masterFiles(spec: ClusterSpec): TrackedFile[] {
   const etcd =
     spec.etcd.topology === 'external'
       ? [
-          ...programs(layout.etcdUnit, etcdProgram),
+          ...binaries(layout.etcdUnit, etcdProgram),
           ...config(layout.etcdUnit, etcdSettingsPath(spec, layout), unitPath(layout.etcdUnit)),
           ...authority(layout.etcdUnit, etcdFiles(spec).ca),
         ]
       : [...config('etcd', etcdSettingsPath(spec, layout)), ...authority('etcd', `${pki}/etcd/ca.crt`)];
   return [
     ...etcd,
-    ...programs(undefined, 'etcdctl'),
-    ...optional(programs(undefined, 'etcdutl')),
+    ...binaries(undefined, 'etcdctl'),
+    ...optional(binaries(undefined, 'etcdutl')),
     ...controlPlanePods.flatMap((pod) => config(pod, manifestPath(layout, pod))),
     ...authority('kube-apiserver', `${pki}/front-proxy-ca.crt`),
     ...credential('kube-apiserver', `${pki}/sa.key`, `${pki}/sa.pub`),
@@ -163,26 +165,26 @@ function masterFiles(spec: ClusterSpec): TrackedFile[] {
       // releases differ in the versions for which they write it
       return one.path.endsWith('/authentication.yaml') ? optional(files) : files;
     }),
-    ...minor([...programs(undefined, 'helm'), ...config(undefined, ...startupProbePatches(spec).map(({ path }) => path))]),
+    ...minor([...binaries(undefined, 'helm'), ...config(undefined, ...startupProbePatches(spec).map(({ path }) => path))]),
   ];
 }
 
 /** The files of steps that an operator may skip. */
-function upkeepFiles(spec: ClusterSpec): TrackedFile[] {
-  const timed = ({ script, service, timer }: typeof scheduledBackups | typeof autoRenewal): TrackedFile[] =>
+function skippableFiles(spec: ClusterSpec): TrackedFile[] {
+  const timerFiles = ({ script, service, timer }: typeof scheduledBackups | typeof autoRenewal): TrackedFile[] =>
     config(timer, script, unitPath(service), unitPath(timer));
   const etcdKey = spec.etcd.topology === 'external' ? autoRenewal.etcdAuthorityKey : `${pki}/etcd/ca.key`;
   const renewal = [
-    ...timed(autoRenewal),
+    ...timerFiles(autoRenewal),
     ...config(autoRenewal.timer, autoRenewal.kubeadmConfig),
     ...credential(autoRenewal.timer, `${pki}/front-proxy-ca.key`, etcdKey),
   ];
   const registry = [
-    ...programs(layout.registryUnit, registryProgram),
+    ...binaries(layout.registryUnit, registryProgram),
     ...config(layout.registryUnit, `${layout.registry}/config.yaml`, unitPath(layout.registryUnit)),
   ];
   return [
-    ...(spec.backup ? timed(scheduledBackups) : []),
+    ...(spec.backup ? timerFiles(scheduledBackups) : []),
     ...(spec.certificates.autoRenew === true ? renewal : []),
     ...(registryOf(spec.registry).serves ? registry : []),
   ];
@@ -190,21 +192,21 @@ function upkeepFiles(spec: ClusterSpec): TrackedFile[] {
 
 function leafFiles(spec: ClusterSpec, leaf: Leaf): TrackedFile[] {
   if (leaf.on === undefined) return [];
-  const { lies } = leaf.on;
-  const path = lies.as === 'pair' ? lies.certificate : lies.path;
-  const file = { path, kind: 'credential', user: userOf(spec, leaf, path), required: true, leaf } as const;
-  if (lies.as !== 'pair') return [{ ...file, certificate: lies.as === 'bundle' ? 'with-key' : 'kubeconfig' }];
+  const { lies: storage } = leaf.on;
+  const path = storage.as === 'pair' ? storage.certificate : storage.path;
+  const file = { path, kind: 'credential', user: findConsumer(spec, leaf, path), required: true, leaf } as const;
+  if (storage.as !== 'pair') return [{ ...file, certificate: storage.as === 'bundle' ? 'with-key' : 'kubeconfig' }];
   const pair = [
-    { ...file, path: lies.key },
+    { ...file, path: storage.key },
     { ...file, certificate: 'pem' },
   ] as const;
   if (leaf.group === 'registry') return optional(pair);
   if (leaf.group !== 'kubelet') return [...pair];
-  // a kubelet signs one itself, and only strict hardening makes the API server check it
+  // a kubelet can self-sign its serving certificate, and the API server verifies it only with strict hardening
   return spec.hardening === 'strict' ? optional(pair) : minor(pair);
 }
 
-function userOf(spec: ClusterSpec, { group }: Leaf, path: string): string | undefined {
+function findConsumer(spec: ClusterSpec, { group }: Leaf, path: string): string | undefined {
   if (group === 'kubelet') return kubelet;
   if (group === 'registry') return layout.registryUnit;
   if (path === layout.adminConf || path.includes('healthcheck-client')) return undefined;

@@ -12,13 +12,13 @@ export interface SystemPod {
   readonly reason: string;
 }
 
-/** The system's own objects, as the API shows them. */
+/** The system workloads and the nodes, as the API reports them. */
 export interface Workloads {
-  /** Those that have not ended and are not being deleted. */
+  /** The pods that are neither completed nor terminating. */
   readonly pods: readonly SystemPod[];
   /** Deployments, DaemonSets and Services as `daemonset/kube-proxy`, with the replicas of a Deployment. */
   readonly objects: ReadonlyMap<string, number | undefined>;
-  /** By the name of the node: the conditions that hold, and the message of its Ready condition. */
+  /** By node name: the conditions that are True, and the message of the Ready condition. */
   readonly nodes: ReadonlyMap<string, { readonly conditions: readonly string[]; readonly message: string }>;
 }
 
@@ -47,17 +47,27 @@ export const workloadQueries = (spec: ClusterSpec): string[][] => [
 
 const isName = (text: string): boolean => /^[a-z0-9.-]{1,253}$/.test(text);
 
-/** Parses the answers to `workloadQueries`. Lines of another form are ignored. */
+/** Parses the output of `workloadQueries`. Lines of another form are ignored. */
 export function workloadsIn(answer: string): Workloads {
   const pods: SystemPod[] = [];
   const objects = new Map<string, number | undefined>();
   const nodes = new Map<string, { conditions: string[]; message: string }>();
   for (const line of answer.split('\n')) {
-    const [kind = '', namespace = '', name = '', deleted, replicas = '', node = '', phase, holding = '', waits = '', message] =
-      line.split('\t');
+    const [
+      kind = '',
+      namespace = '',
+      name = '',
+      deleted,
+      replicas = '',
+      node = '',
+      phase,
+      trueConditions = '',
+      waitReasons = '',
+      message,
+    ] = line.split('\t');
     if (message === undefined || !isName(name)) continue;
-    const conditions: string[] = holding.match(/\b[A-Za-z]{1,60}\b/g) ?? [];
-    const [reason = ''] = waits.match(/\b(?!PodInitializing)[A-Za-z]{1,60}\b/g) ?? [];
+    const conditions: string[] = trueConditions.match(/\b[A-Za-z]{1,60}\b/g) ?? [];
+    const [reason = ''] = waitReasons.match(/\b(?!PodInitializing)[A-Za-z]{1,60}\b/g) ?? [];
     if (kind === 'Node') nodes.set(name, { conditions: conditions.slice(0, 20), message: said().parse(message) });
     else if (kind !== 'Pod')
       objects.set(`${kind.toLowerCase()}/${name}`, /^\d{1,6}$/.test(replicas) ? Number(replicas) : undefined);

@@ -23,20 +23,23 @@ export const timeOf = (name: string): number =>
   );
 
 /**
- * The description of a backup (`backup.json`), readable without its key. The encrypted snapshot is in the same folder. Its key
- * and the cluster's keys are only in the vault.
+ * The metadata of a backup (`backup.json`), readable without its key. The encrypted snapshot is in the same folder. Its key and
+ * the cluster's keys are only in the vault.
  */
 export const backup = z.strictObject({
-  /** v1 lacks `tested` and `encryption`, v2 `kubernetes`. */
+  /** v1 has no `tested` and `encryption`; v2 has no `kubernetes`. */
   schema: z.enum(['barque-backup/v1', 'barque-backup/v2', 'barque-backup/v3']),
   name: backupName,
-  /** The uid of the workspace's cluster, which is also in the mark on its hosts. */
+  /** The uid of the workspace's cluster, which is also in the marker file on its hosts. */
   cluster: z.string().max(100),
   /** The uid of the namespace kube-system; absent if no API server has ever answered. */
   kubeSystem: z.string().max(300).optional(),
-  /** The host with the member of etcd that the snapshot is from. */
+  /** The host of the etcd member that the snapshot was taken from. */
   host: z.string().max(300),
-  /** The versions that the control plane ran, the oldest first; absent if no master could tell. In an upgrade the record has another. */
+  /**
+   * The control plane's versions, oldest first; absent if no master reported one. During an upgrade they differ from the
+   * record's.
+   */
   kubernetes: z
     .array(z.string().regex(/^\d{1,4}\.\d{1,4}\.\d{1,4}$/))
     .min(1)
@@ -45,19 +48,22 @@ export const backup = z.strictObject({
   etcd: z.strictObject({
     /** Such as 3.6.5. */
     version: z.string().max(40),
-    /** The last revision in it. */
+    /** The snapshot's last revision. */
     revision: z.string().regex(/^\d{1,20}$/),
     /** The number of keys, including earlier revisions; absent if the host had no etcdutl to count them. */
     keys: z.int().min(0).optional(),
   }),
   snapshot: z.strictObject({ digest, size: z.int().min(1) }),
-  /** Whether a test restore has served it; absent if the host had no etcdutl to try. */
+  /** Whether a test restore succeeded; absent if the host had no etcdutl. */
   tested: z.boolean().optional(),
   encryption: z
     .strictObject({
-      /** The keys that values in it are encrypted with, as an API server names them (`secretbox:v1:barque-1`); empty if none are. */
+      /**
+       * The keys that encrypt the snapshot's values, as the API server names them (`secretbox:v1:barque-1`); empty if there are
+       * none.
+       */
       keys: z.array(z.string().max(128)).max(20),
-      /** Of Barque's key on the masters at that time. */
+      /** The fingerprint of Barque's encryption key on the masters at that time. */
       fingerprint: z.string().max(64).optional(),
     })
     .optional(),
@@ -67,8 +73,8 @@ export const backup = z.strictObject({
 export type Backup = z.infer<typeof backup>;
 
 /**
- * The newest version of Kubernetes that has written a backup's data. Before v3, an upgrade named its backups a millisecond apart and
- * recorded its first version in all: each is taken to be one minor version further, such as `1.36`.
+ * The newest Kubernetes version that wrote a backup's data. Before v3, an upgrade named its backups a millisecond apart and
+ * recorded its starting version in all of them, so each counts as one minor version later than the previous one, such as `1.36`.
  * @param all the backups of the workspace
  */
 export function kubernetesOf({ schema, name, kubernetes = [], record }: Backup, all: readonly Backup[]): string {
@@ -80,8 +86,8 @@ export function kubernetesOf({ schema, name, kubernetes = [], record }: Backup, 
   return hops === 0 ? version : `1.${minorOf(version) + hops}`;
 }
 
-/** Whether the masters made it by themselves: their names have no milliseconds. */
+/** Whether a backup was taken by the timer on a master. Such names have no milliseconds. */
 export const isScheduled = (name: string): boolean => !/-\d{3}$/.test(name);
 
-/** A time limit for work on a snapshot, in seconds: it allows for a disk that gives a process with the lowest priority 2 MB a second. */
-export const secondsFor = (size: number, least: number): number => least + Math.ceil(size / 2_000_000);
+/** The timeout for processing a snapshot, in seconds. It assumes 2 MB/s, which a slow disk may give a lowest-priority process. */
+export const secondsFor = (size: number, baseSeconds: number): number => baseSeconds + Math.ceil(size / 2_000_000);

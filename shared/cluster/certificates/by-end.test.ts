@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { byEnd } from './by-end.ts';
 
 const certificate = (name: string, notAfter: string) => ({ name, notAfter });
-const shape = (...given: Parameters<typeof byEnd<ReturnType<typeof certificate>>>) =>
-  byEnd(...given).map(({ end, ending }) => [end, ending.map(({ name }) => name)]);
+const groupNames = (...args: Parameters<typeof byEnd<ReturnType<typeof certificate>>>) =>
+  byEnd(...args).map(({ end, ending }) => [end, ending.map(({ name }) => name)]);
 
 test('groups certificates by the day (UTC) on which they expire, the soonest first', () => {
   const all = [
@@ -12,9 +12,9 @@ test('groups certificates by the day (UTC) on which they expire, the soonest fir
     certificate('early', '2027-11-23T06:30:00Z'),
     certificate('elsewhere', '2027-11-24T01:00:00+08:00'),
   ];
-  expect(shape(all)).toEqual([
+  expect(groupNames(all)).toEqual([
     ['2027-11-23T06:30:00Z', ['late', 'early', 'elsewhere']],
     ['2036-01-02T00:00:00Z', ['authority']],
   ]);
-  expect(shape([])).toEqual([]);
+  expect(groupNames([])).toEqual([]);
 });

@@ -9,12 +9,12 @@ export interface ExpiryGroup<Certificate> {
 export function byEnd<Certificate extends { readonly notAfter: string }>(
   certificates: readonly Certificate[],
 ): ExpiryGroup<Certificate>[] {
-  const dayOf = ({ notAfter }: Certificate) => new Date(notAfter).toISOString().slice(0, 10);
-  const ends = certificates.map(({ notAfter }) => notAfter).sort((a, b) => Date.parse(a) - Date.parse(b));
+  const expiryDay = ({ notAfter }: Certificate) => new Date(notAfter).toISOString().slice(0, 10);
+  const expiries = certificates.map(({ notAfter }) => notAfter).sort((a, b) => Date.parse(a) - Date.parse(b));
   const days = new Map<string, ExpiryGroup<Certificate>>();
-  for (const end of ends) {
-    const on = new Date(end).toISOString().slice(0, 10);
-    if (!days.has(on)) days.set(on, { end, ending: certificates.filter((one) => dayOf(one) === on) });
+  for (const end of expiries) {
+    const day = new Date(end).toISOString().slice(0, 10);
+    if (!days.has(day)) days.set(day, { end, ending: certificates.filter((one) => expiryDay(one) === day) });
   }
   return [...days.values()];
 }

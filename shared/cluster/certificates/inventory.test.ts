@@ -13,14 +13,14 @@ import {
 } from './inventory.ts';
 
 const spec = specOf();
-const places = placesOf({ spec, nodes: spec.nodes.map((node) => withHostname(resolveNode(spec, node), node.name)) });
-const place = (path: string, host = 'm1'): Place => {
-  const found = places.find((one) => one.host === host && one.path === path);
-  if (!found) throw new Error(`no place ${path}`);
+const locations = placesOf({ spec, nodes: spec.nodes.map((node) => withHostname(resolveNode(spec, node), node.name)) });
+const locationAt = (path: string, host = 'm1'): Place => {
+  const found = locations.find((one) => one.host === host && one.path === path);
+  if (!found) throw new Error(`no certificate location ${path}`);
   return found;
 };
 const at = Date.parse('2026-06-01T00:00:00Z');
-const seen = (change: Partial<SeenCertificate> = {}): SeenCertificate => ({
+const parsedCertificate = (change: Partial<SeenCertificate> = {}): SeenCertificate => ({
   subject: 'CN=m1',
   issuer: 'CN=etcd-ca',
   signer: 'etcd',
@@ -32,14 +32,14 @@ const seen = (change: Partial<SeenCertificate> = {}): SeenCertificate => ({
   fingerprint: 'AA',
   ...change,
 });
-const server = place('/etc/etcd/pki/server.crt');
-const kubelet = place('/var/lib/kubelet/pki/kubelet-client-current.pem', 'w1');
+const server = locationAt('/etc/etcd/pki/server.crt');
+const kubelet = locationAt('/var/lib/kubelet/pki/kubelet-client-current.pem', 'w1');
 const [serverName = '', kubeletName = ''] = [server.kept[0], kubelet.kept[0]];
 
-describe('the places of certificates', () => {
-  test('are known for masters and workers; of the CAs a worker has only the Kubernetes one', () => {
-    const ofWorker = places.filter((one) => one.host === 'w1').map((one) => one.path);
-    expect(ofWorker.sort()).toEqual(
+describe('certificate locations', () => {
+  test('on a worker are the Kubernetes CA and the kubelet’s two certificates', () => {
+    const workerPaths = locations.filter((one) => one.host === 'w1').map((one) => one.path);
+    expect(workerPaths.sort()).toEqual(
       [
         '/etc/kubernetes/pki/ca.crt',
         '/var/lib/kubelet/pki/kubelet-client-current.pem',
@@ -49,64 +49,64 @@ describe('the places of certificates', () => {
   });
 
   test('include no private key', () => {
-    expect(places.filter((one) => one.path.endsWith('.key'))).toEqual([]);
+    expect(locations.filter((one) => one.path.endsWith('.key'))).toEqual([]);
   });
 });
 
-describe('the certificate in a place', () => {
-  test('is the same as the kept one, another, or one that is not kept', () => {
-    expect(entryOf(server, seen(), new Map([[serverName, 'AA']])).match).toBe('same');
-    expect(entryOf(server, seen(), new Map([[serverName, 'BB']])).match).toBe('other');
-    expect(entryOf(server, seen(), new Map()).match).toBe('not-kept');
+describe('comparing a certificate on a node with the stored copy', () => {
+  test('reports whether it matches, differs, is missing or has no stored copy', () => {
+    expect(entryOf(server, parsedCertificate(), new Map([[serverName, 'AA']])).match).toBe('same');
+    expect(entryOf(server, parsedCertificate(), new Map([[serverName, 'BB']])).match).toBe('other');
+    expect(entryOf(server, parsedCertificate(), new Map()).match).toBe('not-kept');
     expect(entryOf(server, 'missing', new Map()).match).toBe('missing');
     for (const signer of ['unknown', 'itself', 'kubernetes'] as const)
-      expect(entryOf(server, seen({ signer }), new Map()).match, `signed by ${signer}`).toBe('other');
+      expect(entryOf(server, parsedCertificate({ signer }), new Map()).match, `signed by ${signer}`).toBe('other');
   });
 
-  test('may be self-signed where a kubelet serves with it, and nowhere else', () => {
-    const served = place('/var/lib/kubelet/pki/kubelet.crt');
-    expect(entryOf(served, seen({ signer: 'itself' }), new Map()).match).toBe('not-kept');
-    expect(entryOf(kubelet, seen({ signer: 'itself' }), new Map()).match).toBe('other');
+  test('accepts a self-signed certificate only as a kubelet’s serving certificate', () => {
+    const kubeletServing = locationAt('/var/lib/kubelet/pki/kubelet.crt');
+    expect(entryOf(kubeletServing, parsedCertificate({ signer: 'itself' }), new Map()).match).toBe('not-kept');
+    expect(entryOf(kubelet, parsedCertificate({ signer: 'itself' }), new Map()).match).toBe('other');
   });
 
-  test('is compared with the kept one if it is a CA, whoever signed it', () => {
-    const anchor = place('/etc/kubernetes/pki/ca.crt');
-    const kept = new Map([['pki.kubernetes-ca.crt', 'AA']]);
-    expect(entryOf(anchor, seen({ signer: 'unknown' }), kept).match).toBe('same');
-    expect(entryOf(anchor, seen({ signer: 'itself', fingerprint: 'BB' }), kept).match).toBe('other');
+  test('compares a CA by its fingerprint, whatever its signer', () => {
+    const anchor = locationAt('/etc/kubernetes/pki/ca.crt');
+    const storedFingerprints = new Map([['pki.kubernetes-ca.crt', 'AA']]);
+    expect(entryOf(anchor, parsedCertificate({ signer: 'unknown' }), storedFingerprints).match).toBe('same');
+    expect(entryOf(anchor, parsedCertificate({ signer: 'itself', fingerprint: 'BB' }), storedFingerprints).match).toBe('other');
   });
 
-  test('may differ where the kubelet renews it, if the cluster’s CA signed it', () => {
-    const kept = new Map([[kubeletName, 'BB']]);
-    expect(entryOf(kubelet, seen({ signer: 'kubernetes' }), kept).match).toBe('rotated');
-    expect(entryOf(kubelet, seen({ signer: 'unknown' }), kept).match).toBe('other');
+  test('accepts a rotated kubelet certificate if the cluster’s CA signed it', () => {
+    const storedFingerprints = new Map([[kubeletName, 'BB']]);
+    expect(entryOf(kubelet, parsedCertificate({ signer: 'kubernetes' }), storedFingerprints).match).toBe('rotated');
+    expect(entryOf(kubelet, parsedCertificate({ signer: 'unknown' }), storedFingerprints).match).toBe('other');
   });
 });
 
-describe('attention', () => {
+describe('the certificate inventory', () => {
   const entry = (certificate: SeenCertificate, match: InventoryEntry['match'] = 'same') =>
     ({ path: 'x', group: 'etcd', certificate, match }) as const;
 
-  test('is needed if a certificate expires within the given days, not a day earlier', () => {
-    const ending = entry(seen({ notAfter: '2026-07-01T00:00:00.000Z' }));
-    expect(daysLeft(ending.certificate, at)).toBe(30);
-    expect(needsAttention(ending, at, 30)).toBe(false);
-    expect(needsAttention(ending, at, 31)).toBe(true);
-    expect(needsAttention(ending, Date.parse('2026-07-02T00:00:00Z'), 0)).toBe(true);
+  test('flags a certificate that expires within the given days, and not a day earlier', () => {
+    const expiring = entry(parsedCertificate({ notAfter: '2026-07-01T00:00:00.000Z' }));
+    expect(daysLeft(expiring.certificate, at)).toBe(30);
+    expect(needsAttention(expiring, at, 30)).toBe(false);
+    expect(needsAttention(expiring, at, 31)).toBe(true);
+    expect(needsAttention(expiring, Date.parse('2026-07-02T00:00:00Z'), 0)).toBe(true);
   });
 
-  test('is needed for a certificate that is wrong, missing, or not valid as long as specified', () => {
-    expect(needsAttention(entry(seen(), 'other'), at, 30)).toBe(true);
+  test('flags a certificate that differs, is missing, or has another validity period than the spec', () => {
+    expect(needsAttention(entry(parsedCertificate(), 'other'), at, 30)).toBe(true);
     expect(needsAttention({ path: 'x', group: 'etcd', match: 'missing' }, at, 30)).toBe(true);
-    expect(needsAttention(entry(seen({ length: 'shorter' })), at, 30)).toBe(true);
+    expect(needsAttention(entry(parsedCertificate({ length: 'shorter' })), at, 30)).toBe(true);
     for (const match of ['same', 'rotated', 'not-kept'] as const)
-      expect(needsAttention(entry(seen(), match), at, 30)).toBe(false);
+      expect(needsAttention(entry(parsedCertificate(), match), at, 30)).toBe(false);
   });
 
-  test('certificates are sorted by expiry, missing ones first', () => {
+  test('sorts certificates by expiry, missing ones first', () => {
     const [late, soon, none] = [
-      entry(seen()),
-      entry(seen({ notAfter: '2026-06-02T00:00:00.000Z' })),
+      entry(parsedCertificate()),
+      entry(parsedCertificate({ notAfter: '2026-06-02T00:00:00.000Z' })),
       { path: 'y', group: 'etcd', match: 'missing' } as const,
     ];
     expect(byExpiry([late, none, soon])).toEqual([none, soon, late]);

@@ -4,54 +4,54 @@ import type { NamedNode } from '../../spec/resolve.ts';
 import type { Length } from './validity.ts';
 import { isAutoRenewed, type LeafCluster, type LeafGroup, leavesOf, type Signer } from './leaves.ts';
 
-/** A place of a certificate on a node: a PEM file, or a kubeconfig with the certificate inside. */
+/** The location of a certificate on a node: a PEM file, or a kubeconfig that embeds it. */
 export interface Place {
   /** The spec's name of the node. */
   readonly host: string;
   readonly path: string;
   readonly as: 'pem' | 'kubeconfig';
   readonly group: LeafGroup | 'authority';
-  /** The names under which the workspace may keep the certificate of this place. */
+  /** The names under which the workspace may store this certificate. */
   readonly kept: readonly CertificateName[];
-  /** Who may have signed a certificate here that is not the kept one: it was made on the node, or renewed by the kubelet. */
+  /** The accepted signers of a certificate without a stored copy: one that was issued on the node, or rotated by the kubelet. */
   readonly signers: readonly SeenCertificate['signer'][];
-  /** Whether its node renews it by itself, so that a different certificate can be correct. */
+  /** Whether the node rotates it, so that it may differ from the stored copy. */
   readonly rotates: boolean;
 }
 
-/** Every place of a cluster that has a certificate. */
+/** Lists the location of every certificate in a cluster. */
 export function placesOf(cluster: LeafCluster): Place[] {
   const leaves = leavesOf(cluster).flatMap(({ on, group, names, signer }): Place[] => {
     if (on === undefined) return [];
-    const { lies } = on;
-    const path = lies.as === 'pair' ? lies.certificate : lies.path;
-    const as = lies.as === 'kubeconfig' ? 'kubeconfig' : 'pem';
-    // a kubelet without a serving certificate makes a self-signed one
-    const signers: Place['signers'] = group === 'kubelet' && lies.as === 'pair' ? [signer, 'itself'] : [signer];
-    const rotates = lies.as === 'bundle' || isAutoRenewed(cluster.spec, { on, group });
+    const { lies: storage } = on;
+    const path = storage.as === 'pair' ? storage.certificate : storage.path;
+    const as = storage.as === 'kubeconfig' ? 'kubeconfig' : 'pem';
+    // a kubelet without a serving certificate generates a self-signed one
+    const signers: Place['signers'] = group === 'kubelet' && storage.as === 'pair' ? [signer, 'itself'] : [signer];
+    const rotates = storage.as === 'bundle' || isAutoRenewed(cluster.spec, { on, group });
     return [{ host: on.host, path, as, group, kept: [names.certificate], signers, rotates }];
   });
-  return [...cluster.nodes.flatMap((node) => authorities(cluster, node)), ...leaves];
+  return [...cluster.nodes.flatMap((node) => caLocations(cluster, node)), ...leaves];
 }
 
-function authorities({ spec }: LeafCluster, { name: host, master, layout }: NamedNode): Place[] {
-  const place = (path: string, ...kept: CertificateName[]): Place => ({
+function caLocations({ spec }: LeafCluster, { name: host, master, layout }: NamedNode): Place[] {
+  const location = (path: string, ...storedNames: CertificateName[]): Place => ({
     host,
     path,
     as: 'pem',
     group: 'authority',
-    kept,
+    kept: storedNames,
     signers: [],
     rotates: false,
   });
   const etcd = spec.etcd.topology === 'external' ? etcdFilesOn(spec, layout).ca : `${layout.kubernetesPki}/etcd/ca.crt`;
   return [
     // a joining node trusts the CA of the kubeconfig that it joined with
-    place(`${layout.kubernetesPki}/ca.crt`, pkiNames.kubernetesAuthority.certificate, kubernetesAnchor),
+    location(`${layout.kubernetesPki}/ca.crt`, pkiNames.kubernetesAuthority.certificate, kubernetesAnchor),
     ...(master
       ? [
-          place(`${layout.kubernetesPki}/front-proxy-ca.crt`, pkiNames.frontProxyAuthority.certificate),
-          place(etcd, pkiNames.etcdAuthority.certificate),
+          location(`${layout.kubernetesPki}/front-proxy-ca.crt`, pkiNames.frontProxyAuthority.certificate),
+          location(etcd, pkiNames.etcdAuthority.certificate),
         ]
       : []),
   ];
@@ -65,7 +65,7 @@ export interface SeenCertificate {
   /** ISO 8601. */
   readonly notBefore: string;
   readonly notAfter: string;
-  /** How long it is valid, compared with the spec. */
+  /** Its validity period, compared with the spec. */
   readonly length: Length;
   readonly names: readonly string[];
   readonly serial: string;
@@ -74,9 +74,11 @@ export interface SeenCertificate {
 }
 
 /**
- * How the certificate in a place compares with the one that the workspace keeps: `same`; `other` although it should be the same;
- * `rotated` by the node itself; `not-kept` because kubeadm or the kubelet made it on the node; `missing`; `unreadable`, so
- * that it is no certificate.
+ * How a certificate on a node compares with the workspace's copy.
+ * - `same`, or `other` if it differs unexpectedly.
+ * - `rotated`: the node has renewed it.
+ * - `not-kept`: kubeadm or the kubelet issued it on the node, so there is no copy.
+ * - `missing`, or `unreadable` if the file holds no certificate.
  */
 export type Match = 'same' | 'other' | 'rotated' | 'not-kept' | 'missing' | 'unreadable';
 
@@ -92,23 +94,29 @@ export interface InventoryEntry {
   readonly match: Match;
 }
 
-/** Compares what was found in a place with the kept certificates; `kept` has their fingerprints by name. */
+/** Compares the certificate found at a location with the stored ones; `storedFingerprints` is keyed by name. */
 export function entryOf(
-  place: Place,
+  location: Place,
   found: SeenCertificate | 'missing' | 'unreadable',
-  kept: ReadonlyMap<string, string>,
+  storedFingerprints: ReadonlyMap<string, string>,
 ): InventoryEntry {
-  const { host, path, group } = place;
-  const named = { host, path, name: place.kept[0], group };
-  if (typeof found === 'string') return { ...named, match: found };
-  const own = place.kept.map((name) => kept.get(name)).filter((print) => print !== undefined);
-  return { ...named, certificate: found, match: matchOf(place, found, own) };
+  const { host, path, group } = location;
+  const identity = { host, path, name: location.kept[0], group };
+  if (typeof found === 'string') return { ...identity, match: found };
+  const fingerprints = location.kept
+    .map((name) => storedFingerprints.get(name))
+    .filter((fingerprint) => fingerprint !== undefined);
+  return { ...identity, certificate: found, match: compareWithStored(location, found, fingerprints) };
 }
 
-function matchOf({ signers, rotates }: Place, { fingerprint, signer }: SeenCertificate, own: readonly string[]): Match {
-  if (own.includes(fingerprint)) return 'same';
+function compareWithStored(
+  { signers, rotates }: Place,
+  { fingerprint, signer }: SeenCertificate,
+  fingerprints: readonly string[],
+): Match {
+  if (fingerprints.includes(fingerprint)) return 'same';
   if (!signers.includes(signer)) return 'other';
-  if (own.length === 0) return 'not-kept';
+  if (fingerprints.length === 0) return 'not-kept';
   return rotates ? 'rotated' : 'other';
 }
 
@@ -124,6 +132,6 @@ const DAY = 86_400_000;
 export const daysLeft = ({ notAfter }: Pick<SeenCertificate, 'notAfter'>, at: number): number =>
   Math.floor((Date.parse(notAfter) - at) / DAY);
 
-/** Whether somebody has to act: the certificate is wrong, is valid for longer or shorter than specified, or expires within this many days. */
+/** Whether the certificate is missing or wrong, has another validity period than the spec, or expires within `days`. */
 export const needsAttention = ({ certificate, match }: InventoryEntry, at: number, days: number): boolean =>
   certificate === undefined || match === 'other' || certificate.length !== 'as-specified' || daysLeft(certificate, at) < days;

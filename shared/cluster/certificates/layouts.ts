@@ -2,7 +2,7 @@ import { layout } from '../../model/layout.ts';
 import { pkiNames, type PairNames } from '../../model/pki-names.ts';
 import { type Leaf, type LeafCluster, leavesOf } from './leaves.ts';
 
-/** A file of the exported certificates: its path on the master, and the name under which the workspace keeps its content. */
+/** An exported certificate or key: its path on the master, and the name under which the workspace stores its content. */
 export interface LayoutFile {
   readonly host: string;
   /** Absolute, on the master. */
@@ -10,10 +10,10 @@ export interface LayoutFile {
   readonly of: { readonly certificate: string } | { readonly secret: string };
 }
 
-type Endings = readonly [certificate: string, key: string];
-const plain: Endings = ['.crt', '.key'];
+type Extensions = readonly [certificate: string, key: string];
+const kubeadmExtensions: Extensions = ['.crt', '.key'];
 
-const files = (host: string, path: string, names: PairNames, [crt, key]: Endings = plain): LayoutFile[] => [
+const pairFiles = (host: string, path: string, names: PairNames, [crt, key]: Extensions = kubeadmExtensions): LayoutFile[] => [
   { host, path: `${path}${crt}`, of: { certificate: names.certificate } },
   { host, path: `${path}${key}`, of: { secret: names.key } },
 ];
@@ -27,10 +27,10 @@ const mastersOf = ({ nodes }: LeafCluster) => nodes.filter((node) => node.master
 export function kubeadmLayout(cluster: LeafCluster): LayoutFile[] {
   const pki = layout.kubernetesPki;
   const authorities = mastersOf(cluster).flatMap(({ name }) => [
-    ...files(name, `${pki}/ca`, pkiNames.kubernetesAuthority),
-    ...files(name, `${pki}/front-proxy-ca`, pkiNames.frontProxyAuthority),
-    ...files(name, `${pki}/sa`, pkiNames.serviceAccount, ['.pub', '.key']),
-    ...files(name, `${pki}/etcd/ca`, pkiNames.etcdAuthority),
+    ...pairFiles(name, `${pki}/ca`, pkiNames.kubernetesAuthority),
+    ...pairFiles(name, `${pki}/front-proxy-ca`, pkiNames.frontProxyAuthority),
+    ...pairFiles(name, `${pki}/sa`, pkiNames.serviceAccount, ['.pub', '.key']),
+    ...pairFiles(name, `${pki}/etcd/ca`, pkiNames.etcdAuthority),
   ]);
   return [...authorities, ...leavesOf(cluster).flatMap(leafFiles)];
 }
@@ -40,21 +40,21 @@ function leafFiles({ on, names }: Leaf): LayoutFile[] {
   if (on.lies.as === 'kubeconfig')
     return names.kubeconfig === undefined ? [] : [{ host: on.host, path: on.lies.path, of: { secret: names.kubeconfig } }];
   const pki = layout.kubernetesPki;
-  if (names === pkiNames.etcdClient) return files(on.host, `${pki}/apiserver-etcd-client`, names);
+  if (names === pkiNames.etcdClient) return pairFiles(on.host, `${pki}/apiserver-etcd-client`, names);
   // the members of an external etcd may have their certificates elsewhere
   const [, member] = /\/(server|peer)\.(crt|pem)$/.exec(on.lies.certificate) ?? [];
-  return files(on.host, member === undefined ? on.lies.certificate.replace(/\.crt$/, '') : `${pki}/etcd/${member}`, names);
+  return pairFiles(on.host, member === undefined ? on.lies.certificate.replace(/\.crt$/, '') : `${pki}/etcd/${member}`, names);
 }
 
 /** The classic layout: etcd's certificates with the names that cfssl gives them. Only for an external etcd. */
 export function paperLayout(cluster: LeafCluster): LayoutFile[] {
   if (cluster.spec.etcd.topology !== 'external') return [];
   const directory = `${layout.kubernetesPki}/etcd`;
-  const pem: Endings = ['.pem', '-key.pem'];
+  const pem: Extensions = ['.pem', '-key.pem'];
   return mastersOf(cluster).flatMap(({ name }) => [
-    ...files(name, `${directory}/ca`, pkiNames.etcdAuthority, pem),
-    ...files(name, `${directory}/client`, pkiNames.etcdClient, pem),
-    ...files(name, `${directory}/server`, pkiNames.etcdServer(name), pem),
-    ...files(name, `${directory}/peer`, pkiNames.etcdPeer(name), pem),
+    ...pairFiles(name, `${directory}/ca`, pkiNames.etcdAuthority, pem),
+    ...pairFiles(name, `${directory}/client`, pkiNames.etcdClient, pem),
+    ...pairFiles(name, `${directory}/server`, pkiNames.etcdServer(name), pem),
+    ...pairFiles(name, `${directory}/peer`, pkiNames.etcdPeer(name), pem),
   ]);
 }

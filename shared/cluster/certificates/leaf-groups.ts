@@ -3,7 +3,7 @@ export const leafGroups = ['apiserver', 'etcd', 'kubelet', 'kubeconfigs', 'front
 export type LeafGroup = (typeof leafGroups)[number];
 
 /**
- * One master after the other, so that the endpoint stays available; or all masters at once, if the cluster accepts no credentials
- * anyway.
+ * `in-turns`: one master at a time, so that the endpoint stays available. `together`: all masters at once, if the cluster already
+ * rejects all credentials.
  */
 export const renewalStrategies = ['in-turns', 'together'] as const;

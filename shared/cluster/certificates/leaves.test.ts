@@ -13,7 +13,7 @@ const leafAt = (cluster: LeafCluster, host: string, path: string) =>
   leavesOf(cluster).find(({ on }) => on?.host === host && (on.lies.as === 'pair' ? on.lies.certificate : on.lies.path) === path);
 
 describe('the leaf certificates of a cluster', () => {
-  test('exist in every group, each in its own place', () => {
+  test('cover every group, each at a distinct location', () => {
     for (const topology of ['external', 'stacked'] as const) {
       const leaves = leavesOf(clusterOf({ topology }, { registry: { kind: 'cluster' } }));
       expect(new Set(leaves.map((leaf) => leaf.group))).toEqual(new Set(leafGroups));
@@ -22,7 +22,7 @@ describe('the leaf certificates of a cluster', () => {
     }
   });
 
-  test('of the registry name its master and the endpoint, and are installed with kubeadm’s', () => {
+  test('include a registry certificate for the master and the endpoint, installed with kubeadm’s certificates', () => {
     const cluster = clusterOf({}, { registry: { kind: 'cluster' } });
     const [leaf] = leavesInPlace(cluster).filter(({ group, on }) => group === 'registry' && on.host === 'm2');
     expect(leaf?.identity).toEqual({
@@ -34,7 +34,7 @@ describe('the leaf certificates of a cluster', () => {
     expect(leavesInPlace(clusterOf()).some(({ group }) => group === 'registry')).toBe(false);
   });
 
-  test('are those that kubeadm and etcd have on a master', () => {
+  test('have the paths that kubeadm and etcd use on a master', () => {
     const paths = (topology: 'external' | 'stacked') =>
       leavesOf(clusterOf({ topology }))
         .flatMap(({ on }) => (on?.host === 'm2' ? [on.lies.as === 'pair' ? on.lies.certificate : on.lies.path] : []))
@@ -53,7 +53,7 @@ describe('the leaf certificates of a cluster', () => {
     expect(paths('stacked')).toEqual([...both, ...stacked.map((name) => `/etc/kubernetes/pki/${name}.crt`)].sort());
   });
 
-  test('of an API server contain its names, the service, the endpoint and the site’s own names', () => {
+  test('give the API server SANs for the masters, the kubernetes Service, the endpoint and the extra names', () => {
     const merge = { kubeadm: { cluster: { apiServer: { certSANs: ['lb.example', '192.0.2.7', 7] } } } };
     const cluster = clusterOf({}, { apiServer: { extraSans: ['api.example'] }, merge });
     const { dns, ip } = leafAt(cluster, 'm2', '/etc/kubernetes/pki/apiserver.crt')?.identity.sans ?? { dns: [], ip: [] };
@@ -65,7 +65,7 @@ describe('the leaf certificates of a cluster', () => {
     expect(ip).toEqual(['10.0.0.5', '10.0.0.11', '10.0.0.12', '10.0.0.13', '10.96.0.1', '127.0.0.1', '192.0.2.7'].sort());
   });
 
-  test('take a host name of digits for a name, not for an address', () => {
+  test('treat a numeric host name as a DNS name, not an IP address', () => {
     const cluster = clusterOf();
     const nodes = cluster.nodes.map((node) => ({ ...node, hostname: node.name === 'm1' ? '101' : node.hostname }));
     for (const path of ['/etc/kubernetes/pki/apiserver.crt', '/etc/etcd/pki/server.crt']) {
@@ -81,13 +81,13 @@ describe('the leaf certificates of a cluster', () => {
     expect(groups('1.28.9')).toContain('system:masters');
   });
 
-  test('with which a kubelet serves are not client certificates', () => {
+  test('limit a kubelet’s serving certificate to server authentication', () => {
     expect(leafAt(clusterOf(), 'w1', '/var/lib/kubelet/pki/kubelet.crt')?.identity.purposes).toEqual(['server']);
   });
 });
 
-describe('the layouts of an export', () => {
-  test('of kubeadm has its file names, also for an external etcd', () => {
+describe('exporting certificates', () => {
+  test('uses kubeadm’s file names in the kubeadm layout, even for an external etcd', () => {
     const files = kubeadmLayout(clusterOf())
       .filter((file) => file.host === 'm1')
       .map((file) => file.path);
@@ -98,7 +98,7 @@ describe('the layouts of an export', () => {
     expect(new Set(files).size).toBe(files.length);
   });
 
-  test('of the classic kind has cfssl’s names for etcd’s files', () => {
+  test('uses cfssl’s file names for etcd in the classic layout', () => {
     const names = ['ca', 'client', 'server', 'peer'].flatMap((name) => [`${name}-key.pem`, `${name}.pem`]).sort();
     const files = paperLayout(clusterOf())
       .filter((file) => file.host === 'm3')

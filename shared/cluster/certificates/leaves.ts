@@ -8,7 +8,7 @@ import type { HostLayout } from '../../model/host-layout.ts';
 import { etcdFilesOn } from '../../spec/etcd-files.ts';
 import { leafGroups, type LeafGroup } from './leaf-groups.ts';
 
-// Facts: https://kubernetes.io/docs/setup/best-practices/certificates/ and kubeadm's cmd/kubeadm/app/phases/certs/certlist.go.
+// Sources: https://kubernetes.io/docs/setup/best-practices/certificates/ and kubeadm's cmd/kubeadm/app/phases/certs/certlist.go.
 
 export { leafGroups, type LeafGroup };
 
@@ -36,7 +36,7 @@ export interface Leaf {
   readonly names: PairNames;
   readonly signer: Signer;
   readonly identity: LeafIdentity;
-  /** The node (by its name in the spec) and the place on it; the operator's own certificate has none. */
+  /** The node (by its name in the spec) and the location on it; undefined for the operator's certificate. */
   readonly on: { readonly host: string; readonly lies: LeafStorage } | undefined;
 }
 
@@ -71,7 +71,7 @@ export function leavesOf(cluster: LeafCluster): Leaf[] {
   ];
 }
 
-/** Whether the masters renew a certificate by themselves. The kubelets' and the operator's are not theirs. */
+/** Whether the masters renew a certificate automatically. They never renew the kubelets' or the operator's. */
 export const isAutoRenewed = ({ certificates }: ClusterSpec, { on, group }: Pick<Leaf, 'on' | 'group'>): boolean =>
   certificates.autoRenew === true && on !== undefined && group !== 'kubelet';
 
@@ -82,15 +82,15 @@ export type PlacedLeaf = Leaf & { readonly on: { readonly host: string; readonly
 type LeafOnNode = Leaf & { readonly on: NonNullable<Leaf['on']> };
 
 /**
- * The certificates that kubeadm makes in the PKI directory on a master if they are missing. Those of an external etcd are
- * not among them.
+ * The certificates that kubeadm would generate in a master's PKI directory if they were missing. Excludes those of an external
+ * etcd.
  */
 export const leavesOfMasters = (cluster: LeafCluster): PlacedLeaf[] =>
   leavesOf(cluster).flatMap((leaf): PlacedLeaf[] => {
     const { on, group } = leaf;
-    const kubeadms =
+    const isKubeadmManaged =
       group === 'etcd' ? cluster.spec.etcd.topology === 'stacked' : group === 'apiserver' || group === 'front-proxy';
-    return kubeadms && on?.lies.as === 'pair' ? [{ ...leaf, on: { host: on.host, lies: on.lies } }] : [];
+    return isKubeadmManaged && on?.lies.as === 'pair' ? [{ ...leaf, on: { host: on.host, lies: on.lies } }] : [];
   });
 
 /** The certificates that an apply installs once and that are then changed only by a renewal: kubeadm's and the registry's. */
@@ -100,9 +100,9 @@ export const leavesInPlace = (cluster: LeafCluster): PlacedLeaf[] => [
 ];
 
 /**
- * The certificates that kubeadm (the kubeconfigs) and the kubelet (what it serves with) make for themselves, unless they find them on
- * their node. Those are valid for 365 days; only kubeadm 1.31 and later can make others. So where the spec wants another validity
- * a deployment brings them; empty where it does not.
+ * The certificates that kubeadm (kubeconfigs) and the kubelet (serving certificate) generate unless they exist on the node.
+ * Generated ones are valid for 365 days, which only kubeadm 1.31 and later can change. So Barque issues them if the spec has
+ * another validity period; otherwise the list is empty.
  */
 export const leavesInstead = (cluster: LeafCluster): LeafOnNode[] =>
   cluster.spec.certificates.validity.leaves === 365
@@ -117,7 +117,7 @@ const distinct = (values: readonly string[]): string[] => [...new Set(values)].s
 /** `ipaddr.isValid` also takes a host name such as 101 for an address, as inet_aton does. */
 const isAddress = (name: string): boolean =>
   /^[\d.]+$/.test(name) ? ipaddr.IPv4.isValidFourPartDecimal(name) : ipaddr.IPv6.isValid(name);
-const namesOf = (all: readonly string[]): LeafIdentity['sans'] => ({
+const splitSans = (all: readonly string[]): LeafIdentity['sans'] => ({
   dns: distinct(all.filter((name) => !isAddress(name))),
   ip: distinct(all.filter(isAddress)),
 });
@@ -132,7 +132,7 @@ const pair = (path: string): LeafStorage => ({ as: 'pair', certificate: `${path}
 /**
  * The group of kubeadm's administrators: its own group from 1.29 on, before that system:masters, which bypasses authorization.
  */
-const administrators = ({ kubernetes }: ClusterSpec): string =>
+const adminGroup = ({ kubernetes }: ClusterSpec): string =>
   Number(kubernetes.version.split('.')[1]) >= 29 ? 'kubeadm:cluster-admins' : 'system:masters';
 
 function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, layout }: NamedNode): Leaf[] {
@@ -140,7 +140,7 @@ function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, layout
   const member: LeafIdentity = {
     commonName: hostname,
     organizations: [],
-    sans: namesOf([hostname, 'localhost', nodeAddress, '127.0.0.1', ...(external ? [] : ['::1']), ...spec.etcd.extraSans]),
+    sans: splitSans([hostname, 'localhost', nodeAddress, '127.0.0.1', ...(external ? [] : ['::1']), ...spec.etcd.extraSans]),
     purposes: ['server', 'client'],
   };
   const leaf = (names: PairNames, identity: LeafIdentity, lies: LeafStorage): Leaf => ({
@@ -152,11 +152,11 @@ function etcdLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, layout
   });
   const apiServer = client('kube-apiserver-etcd-client');
   if (external) {
-    const { server, peer, client: towards } = etcdFilesOn(spec, layout);
+    const { server, peer, client: clientFiles } = etcdFilesOn(spec, layout);
     return [
       leaf(pkiNames.etcdServer(name), member, { as: 'pair', ...server }),
       leaf(pkiNames.etcdPeer(name), member, { as: 'pair', ...peer }),
-      leaf(pkiNames.etcdClient, apiServer, { as: 'pair', ...towards }),
+      leaf(pkiNames.etcdClient, apiServer, { as: 'pair', ...clientFiles }),
     ];
   }
   const directory = `${layout.kubernetesPki}/etcd`;
@@ -180,10 +180,10 @@ function apiServerLeaves(cluster: LeafCluster, node: NamedNode): Leaf[] {
   const server: LeafIdentity = {
     commonName: 'kube-apiserver',
     organizations: [],
-    sans: apiServerNames(cluster, node),
+    sans: apiServerSans(cluster, node),
     purposes: ['server'],
   };
-  const kubelets = client('kube-apiserver-kubelet-client', administrators(spec));
+  const kubelets = client('kube-apiserver-kubelet-client', adminGroup(spec));
   return [
     leaf('apiserver', pkiNames.apiServer(node.name), 'kubernetes', server, 'apiserver'),
     leaf('apiserver', pkiNames.apiServerKubeletClient(node.name), 'kubernetes', kubelets, 'apiserver-kubelet-client'),
@@ -208,12 +208,7 @@ function kubeconfigs({ spec }: LeafCluster, node: NamedNode): Leaf[] {
       local,
     ),
     leaf(pkiNames.scheduler(node.name), client('system:kube-scheduler'), node.layout.schedulerConf, local),
-    leaf(
-      pkiNames.masterAdmin(node.name),
-      client('kubernetes-admin', administrators(spec)),
-      node.layout.adminConf,
-      endpointUrl(spec),
-    ),
+    leaf(pkiNames.masterAdmin(node.name), client('kubernetes-admin', adminGroup(spec)), node.layout.adminConf, endpointUrl(spec)),
   ];
 }
 
@@ -222,7 +217,7 @@ function registryLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, ma
   const { serves } = registryOf(spec.registry);
   if (serves === undefined || !master) return [];
   const { endpoint } = spec;
-  const sans = namesOf([hostname, nodeAddress, 'localhost', '127.0.0.1', endpoint.address, ...endpointNames(endpoint)]);
+  const sans = splitSans([hostname, nodeAddress, 'localhost', '127.0.0.1', endpoint.address, ...endpointNames(endpoint)]);
   return [
     {
       group: 'registry',
@@ -236,7 +231,11 @@ function registryLeaves({ spec }: LeafCluster, { name, hostname, nodeAddress, ma
 
 const kubeletLeaves = ({ name, hostname, nodeAddress, layout }: NamedNode): Leaf[] => {
   const user = `system:node:${hostname}`;
-  const served = { ...client(user, 'system:nodes'), purposes: ['server'] as const, sans: { dns: [hostname], ip: [nodeAddress] } };
+  const serving = {
+    ...client(user, 'system:nodes'),
+    purposes: ['server'] as const,
+    sans: { dns: [hostname], ip: [nodeAddress] },
+  };
   return [
     {
       group: 'kubelet',
@@ -249,7 +248,7 @@ const kubeletLeaves = ({ name, hostname, nodeAddress, layout }: NamedNode): Leaf
       group: 'kubelet',
       names: pkiNames.kubeletServer(name),
       signer: 'kubernetes',
-      identity: served,
+      identity: serving,
       on: {
         host: name,
         lies: { as: 'pair', certificate: `${layout.kubeletPki}/kubelet.crt`, key: `${layout.kubeletPki}/kubelet.key` },
@@ -259,11 +258,11 @@ const kubeletLeaves = ({ name, hostname, nodeAddress, layout }: NamedNode): Leaf
 };
 
 /**
- * The names of one API server, as kubeadm gives them: its own, the service's, the endpoint's, and those that the site adds. The other masters'
- * are among them as the manual has it, and nobody asks for one master by another one's name: a master that joins later changes no certificate
- * but its own.
+ * The SANs of one API server, as kubeadm sets them: its own names, the Service's, the endpoint's and the extra ones. The other
+ * masters' names are included, as in a manual installation. No client reaches one master by another's name, so a master that
+ * joins later changes only its own certificate.
  */
-function apiServerNames({ spec, nodes }: LeafCluster, node: NamedNode): LeafIdentity['sans'] {
+function apiServerSans({ spec, nodes }: LeafCluster, node: NamedNode): LeafIdentity['sans'] {
   const { endpoint, network } = spec;
   const service = ['kubernetes', 'kubernetes.default', 'kubernetes.default.svc', `kubernetes.default.svc.${network.dnsDomain}`];
   const all = [
@@ -276,19 +275,19 @@ function apiServerNames({ spec, nodes }: LeafCluster, node: NamedNode): LeafIden
     ...nodes.filter((one) => one.master).flatMap((master) => [master.hostname, master.nodeAddress]),
     '127.0.0.1',
     ...spec.apiServer.extraSans,
-    ...mergedNames(spec),
+    ...overrideSans(spec),
   ];
-  return namesOf(all);
+  return splitSans(all);
 }
 
-/** The names that the site's own kubeadm settings add. */
-function mergedNames({ merge }: ClusterSpec): string[] {
+/** The SANs from the kubeadm overrides in the spec. */
+function overrideSans({ merge }: ClusterSpec): string[] {
   const apiServer = merge.kubeadm.cluster['apiServer'];
   const names = isObject(apiServer) ? apiServer['certSANs'] : undefined;
   return Array.isArray(names) ? names.filter((name) => typeof name === 'string') : [];
 }
 
-/** The address of the service `kubernetes`: the first of the service network. */
+/** The ClusterIP of the `kubernetes` Service: the first address of the service subnet. */
 function firstAddress(serviceSubnet: string): string {
   const [a = 0, b = 0, c = 0, d = 0] = ipaddr.IPv4.networkAddressFromCIDR(serviceSubnet).toByteArray();
   return [a, b, c, d + 1].join('.');

@@ -2,14 +2,14 @@ import { expect, it } from 'vitest';
 import { kubernetesAnchor, pkiNames, userCertificate } from '../../model/pki-names.ts';
 import { purposeOf } from './purpose.ts';
 
-it('knows the purpose of every certificate that a workspace keeps', () => {
-  const { serviceAccount, ...kept } = pkiNames;
-  const names = Object.values(kept).map((entry) => (typeof entry === 'function' ? entry('m1.site') : entry).certificate);
+it('finds the purpose of every certificate that a workspace stores', () => {
+  const { serviceAccount, ...pairs } = pkiNames;
+  const names = Object.values(pairs).map((entry) => (typeof entry === 'function' ? entry('m1.site') : entry).certificate);
   for (const name of [...names, kubernetesAnchor, userCertificate('anna')]) expect(purposeOf(name), name).toBeDefined();
   expect(purposeOf(serviceAccount.certificate)).toBeUndefined();
 });
 
-it('distinguishes names that begin alike', () => {
+it('distinguishes names with a common prefix', () => {
   expect(purposeOf('pki.etcd.m1.server.crt')).toBe('etcd-server');
   expect(purposeOf('pki.apiserver-etcd-client.m1.crt')).toBe('apiserver-etcd-client');
   expect(purposeOf('pki.kubelet-server.w1.crt')).toBe('kubelet-server');

@@ -1,7 +1,7 @@
 /** What a certificate of a cluster is used for. */
 export type Purpose = (typeof purposes)[number][0];
 
-/** The names under which the workspace keeps certificates (model/pki-names.ts), the most specific first. */
+/** The names under which the workspace stores certificates (model/pki-names.ts), the most specific first. */
 const purposes = [
   ['etcd-authority', /^pki\.etcd-ca$/],
   ['kubernetes-authority', /^pki\.kubernetes-(ca|anchor)$/],
@@ -23,8 +23,8 @@ const purposes = [
   ['join', /^join\..+$/],
 ] as const;
 
-/** The purpose of the certificate that a workspace keeps as `NAME.crt`; undefined for unknown names. */
+/** The purpose of the certificate that a workspace stores as `NAME.crt`; undefined for unknown names. */
 export function purposeOf(file: string): Purpose | undefined {
   const name = file.replace(/\.crt$/, '');
-  return purposes.find(([, form]) => form.test(name))?.[0];
+  return purposes.find(([, pattern]) => pattern.test(name))?.[0];
 }

@@ -4,8 +4,8 @@ import type { LeafGroup } from './leaf-groups.ts';
 type Validity = CertificatesSpec['validity'];
 
 /**
- * The terms that the wizard offers, in days, for the CAs and all other certificates together. With `years-10` and `years-100`
- * everything expires on the same day, and nothing has to be renewed before.
+ * The validity presets that the wizard offers, in days, for the CAs and the leaf certificates. With `years-10` and `years-100`
+ * everything expires on the same day, so nothing needs renewing before then.
  */
 export const terms = {
   'year-1': { authorities: 3650, leaves: 365 },
@@ -13,24 +13,24 @@ export const terms = {
   'years-100': { authorities: 36_500, leaves: 36_500 },
 } as const satisfies Readonly<Record<string, Validity>>;
 export type Term = keyof typeof terms;
-const termIds = ['year-1', 'years-10', 'years-100'] as const satisfies readonly Term[];
+const presetIds = ['year-1', 'years-10', 'years-100'] as const satisfies readonly Term[];
 
-/** The offered term with this validity; undefined for any other. */
+/** The preset with this validity, if there is one. */
 export const termOf = ({ authorities, leaves }: Validity): Term | undefined =>
-  termIds.find((id) => terms[id].authorities === authorities && terms[id].leaves === leaves);
+  presetIds.find((id) => terms[id].authorities === authorities && terms[id].leaves === leaves);
 
-/** How long a certificate is valid, compared with the spec. */
+/** A certificate's validity period, compared with the spec. */
 export const lengths = ['as-specified', 'shorter', 'longer'] as const;
 export type Length = (typeof lengths)[number];
 
-/** For how many days a certificate should be valid; undefined for a CA that was signed by the company's, which may expire earlier. */
+/** The expected validity in days; undefined for an intermediate CA under a company CA, which may expire earlier. */
 export const daysFor = (group: LeafGroup | 'authority', { validity, parent }: CertificatesSpec): number | undefined => {
   if (group !== 'authority') return validity.leaves;
   return parent === undefined ? validity.authorities : undefined;
 };
 
-/** Between which times a certificate is valid, ISO 8601. */
-interface Times {
+/** A certificate's validity period, ISO 8601. */
+interface ValidityPeriod {
   readonly notBefore: string;
   readonly notAfter: string;
 }
@@ -39,15 +39,15 @@ const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 
 /**
- * Compares the validity of a certificate with the days that the spec wants; any is right where it wants none.
- * @param signer the CA that signed it, if another one did: a certificate may expire together with it
+ * Compares a certificate's validity period with the expected days. Any period matches if `days` is undefined.
+ * @param signer the issuing CA, unless it is self-signed: a certificate may expire together with its CA
  */
-export function lengthOf({ notBefore, notAfter }: Times, days: number | undefined, signer?: Times): Length {
+export function lengthOf({ notBefore, notAfter }: ValidityPeriod, days: number | undefined, signer?: ValidityPeriod): Length {
   if (days === undefined) return 'as-specified';
   const end = Date.parse(notAfter);
-  const wanted = Date.parse(notBefore) + days * DAY;
-  const latest = signer === undefined ? wanted : Math.min(wanted, Date.parse(signer.notAfter));
+  const expectedEnd = Date.parse(notBefore) + days * DAY;
+  const latest = signer === undefined ? expectedEnd : Math.min(expectedEnd, Date.parse(signer.notAfter));
   if (end < latest - HOUR) return 'shorter';
-  // kubeadm dates certificates back to the beginning of their CA, and Barque by a day
-  return end > wanted + DAY + HOUR && notBefore !== signer?.notBefore ? 'longer' : 'as-specified';
+  // kubeadm backdates certificates to their CA's notBefore, and Barque by a day
+  return end > expectedEnd + DAY + HOUR && notBefore !== signer?.notBefore ? 'longer' : 'as-specified';
 }

@@ -1,20 +1,20 @@
 import { type Leaf, type LeafCluster, type LeafGroup, leavesInPlace, leavesInstead, leavesOf } from './leaves.ts';
 
 /**
- * A leaf certificate that a deployment keeps ready, and when it replaces an existing one: some time before it expires, only after
- * it has expired, or never.
+ * A leaf certificate that a deployment needs, and when an existing one is reissued: before it expires (`in-time`), only after it
+ * has expired (`when-ended`), or never.
  */
 export type WantedLeaf = Pick<Leaf, 'names' | 'signer' | 'identity' | 'on'> & {
   readonly anew: 'in-time' | 'when-ended' | 'never';
 };
 
-/** How far a cluster is: `kubeadm init` was not started, it was started, or the cluster is finished. */
+/** The deployment stage: before `kubeadm init` (`preparing`), after it has started (`founding`), or finished (`standing`). */
 export type LeafStage = 'preparing' | 'founding' | 'standing';
 
 /**
- * The certificates that a deployment needs; kubeadm makes the others on the nodes. `joining` are the names (in the spec) of nodes
- * that will join.
- * @param newGroups those that an existing cluster gets now; what the workspace has of them is from before
+ * The certificates that a deployment issues; kubeadm generates the others on the nodes.
+ * @param joining the nodes that will join, by their names in the spec
+ * @param newGroups the groups that are being added to an existing cluster; stored certificates of these are outdated
  */
 export function wantedLeaves(
   cluster: LeafCluster,
@@ -22,20 +22,20 @@ export function wantedLeaves(
   stage: LeafStage,
   newGroups: readonly LeafGroup[] = [],
 ): WantedLeaf[] {
-  const inPlace = new Set(leavesInPlace(cluster).map(({ names }) => names.certificate));
-  const instead = new Set(leavesInstead(cluster).map(({ names }) => names.certificate));
+  const installedOnce = new Set(leavesInPlace(cluster).map(({ names }) => names.certificate));
+  const customValidity = new Set(leavesInstead(cluster).map(({ names }) => names.certificate));
   const masters = new Set(cluster.nodes.filter((node) => node.master).map(({ name }) => name));
-  const anewOf = ({ group, names, on }: Leaf): WantedLeaf['anew'] | undefined => {
+  const chooseReissuePolicy = ({ group, names, on }: Leaf): WantedLeaf['anew'] | undefined => {
     if (on === undefined || newGroups.includes(group)) return 'in-time';
-    // once it is on its node it is renewed there, and the workspace keeps a copy of that
-    if (inPlace.has(names.certificate)) return stage === 'preparing' || joining.has(on.host) ? 'in-time' : 'never';
-    if (instead.has(names.certificate)) {
+    // once installed, it is renewed on its node, and the workspace stores a copy
+    if (installedOnce.has(names.certificate)) return stage === 'preparing' || joining.has(on.host) ? 'in-time' : 'never';
+    if (customValidity.has(names.certificate)) {
       if (stage === 'preparing' || joining.has(on.host)) return 'in-time';
       return stage === 'founding' ? 'never' : undefined;
     }
-    // a new one restarts its etcd member: on a finished cluster that is left to a renewal
+    // a new certificate restarts its etcd member, so on a running cluster only a renewal replaces it
     if (group === 'etcd') return stage === 'standing' && !joining.has(on.host) ? undefined : 'when-ended';
-    // put in place before the kubelet first starts
+    // installed before the kubelet first starts
     if (group === 'kubelet' && on.lies.as === 'pair' && cluster.spec.hardening !== undefined)
       return stage !== 'standing' || joining.has(on.host) ? 'in-time' : undefined;
     // the kubelet of a joining master starts the API server that it talks to, so it cannot request a certificate from it
@@ -44,9 +44,9 @@ export function wantedLeaves(
   };
   const wanted = new Map<string, WantedLeaf>();
   for (const leaf of leavesOf(cluster)) {
-    const anew = anewOf(leaf);
+    const reissue = chooseReissuePolicy(leaf);
     const { names, signer, identity, on } = leaf;
-    if (anew !== undefined) wanted.set(names.certificate, { names, signer, identity, on, anew });
+    if (reissue !== undefined) wanted.set(names.certificate, { names, signer, identity, on, anew: reissue });
   }
   return [...wanted.values()];
 }

@@ -11,12 +11,12 @@ const fromHex = (hex: string): string =>
     .map((byte) => parseInt(byte, 16))
     .join('.');
 
-/** The NICs; loopback only if it has an additional address (a virtual one for LVS). */
+/** The NICs; loopback only if it has an additional address (the VIP with LVS). */
 export function nicsOf(sections: Sections): Nic[] {
-  const routes = routesOf(sections);
-  const fromIp = addressesByIp(sections);
+  const routes = parseRoutes(sections);
+  const fromIp = parseIpAddrOutput(sections);
   // without iproute2 the kernel's own tables are used
-  const addresses = fromIp.size > 0 ? fromIp : addressesByFib(sections, routes);
+  const addresses = fromIp.size > 0 ? fromIp : parseFibAddresses(sections, routes);
   return linesOf(sections, 'cards').flatMap((line): Nic[] => {
     const [name = '', flags = '', mtu = '', mac = '', state = '', driver = '-'] = line.split(' ').map(oneLine);
     const own = (addresses.get(name) ?? []).filter((a) => !a.address.startsWith('127.'));
@@ -28,12 +28,12 @@ export function nicsOf(sections: Sections): Nic[] {
 }
 
 /** `2: eth0    inet 10.0.0.11/24 brd ...` */
-function addressesByIp(sections: Sections): Addresses {
+function parseIpAddrOutput(sections: Sections): Addresses {
   const found = new Map<string, Nic['addresses']>();
   for (const line of linesOf(sections, 'addresses')) {
     const [, name, address = '', prefix] =
       /^\d+:\s+([^\s@:]{1,64})\S{0,64}\s+inet ([\d.]+)(?: peer [\d.]+)?\/(\d+)/.exec(line) ?? [];
-    if (name !== undefined) add(found, name, address, wholeNumber(prefix));
+    if (name !== undefined) addAddress(found, name, address, wholeNumber(prefix));
   }
   return found;
 }
@@ -41,7 +41,7 @@ function addressesByIp(sections: Sections): Addresses {
 /**
  * The forwarding table lists the host's own addresses; the connected route that contains an address gives its NIC and prefix.
  */
-function addressesByFib(sections: Sections, routes: readonly Route[]): Addresses {
+function parseFibAddresses(sections: Sections, routes: readonly Route[]): Addresses {
   const found = new Map<string, Nic['addresses']>();
   const connected = routes.filter((r) => r.gateway === '0.0.0.0' && r.prefix > 0).sort((a, b) => b.prefix - a.prefix);
   const own = new Set<string>();
@@ -53,60 +53,60 @@ function addressesByFib(sections: Sections, routes: readonly Route[]): Addresses
   for (const address of own) {
     if (!ipaddr.IPv4.isValidFourPartDecimal(address)) continue;
     const route = connected.find((r) => ipaddr.IPv4.parse(address).match(ipaddr.IPv4.parse(r.network), r.prefix));
-    if (route) add(found, route.card, address, route.prefix);
+    if (route) addAddress(found, route.nic, address, route.prefix);
   }
   return found;
 }
 
-function add(found: Map<string, Nic['addresses']>, name: string, address: string, prefix: number): void {
+function addAddress(found: Map<string, Nic['addresses']>, name: string, address: string, prefix: number): void {
   if (!ipaddr.IPv4.isValidFourPartDecimal(address) || prefix > 32) return;
   found.set(name, [...(found.get(name) ?? []), { address, prefix }]);
 }
 
 interface Route {
-  readonly card: string;
+  readonly nic: string;
   readonly network: string;
   readonly prefix: number;
   readonly gateway: string;
   readonly metric: number;
 }
 
-/** Where the host has routes to, `10.0.0.0/24`; `0.0.0.0/0` is the default route. */
+/** The destinations of the host's routes, such as `10.0.0.0/24`; `0.0.0.0/0` is the default route. */
 export const routedNetworks = (sections: Sections): string[] =>
-  [...new Set(routesOf(sections).map(({ network, prefix }) => `${network}/${prefix}`))].slice(0, 500);
+  [...new Set(parseRoutes(sections).map(({ network, prefix }) => `${network}/${prefix}`))].slice(0, 500);
 
 /** /proc/net/route: Iface Destination Gateway Flags RefCnt Use Metric Mask */
-function routesOf(sections: Sections): Route[] {
+function parseRoutes(sections: Sections): Route[] {
   return linesOf(sections, 'route').flatMap((line) => {
     const [nic = '', network = '', gateway = '', , , , metric, mask = ''] = line.trim().split(/\s+/);
     if (![network, gateway, mask].every((hex) => /^[0-9A-F]{8}$/i.test(hex))) return [];
     const prefix = parseInt(mask, 16).toString(2).replaceAll('0', '').length;
-    return [{ card: oneLine(nic), network: fromHex(network), gateway: fromHex(gateway), metric: wholeNumber(metric), prefix }];
+    return [{ nic: oneLine(nic), network: fromHex(network), gateway: fromHex(gateway), metric: wholeNumber(metric), prefix }];
   });
 }
 
 /** The default route with the lowest metric. */
 export function defaultRouteOf(sections: Sections): HostFacts['defaultRoute'] {
-  const [best] = routesOf(sections)
+  const [best] = parseRoutes(sections)
     .filter((r) => r.prefix === 0 && r.network === '0.0.0.0' && r.gateway !== '0.0.0.0')
     .sort((a, b) => a.metric - b.metric);
-  return best && { card: best.card, gateway: best.gateway };
+  return best && { card: best.nic, gateway: best.gateway };
 }
 
 /** Listening sockets: TCP in state LISTEN (0A), and unconnected UDP (07). */
 export function listenersOf(sections: Sections): HostFacts['listeners'] {
   const found = new Map<string, HostFacts['listeners'][number]>();
-  for (const [name, protocol, waiting] of [
+  for (const [name, protocol, listeningState] of [
     ['tcp', 'tcp', '0A'],
     ['tcp6', 'tcp', '0A'],
     ['udp', 'udp', '07'],
     ['udp6', 'udp', '07'],
   ] as const) {
     for (const line of linesOf(sections, name)) {
-      const [, where = '', , state] = line.trim().split(/\s+/);
-      const [, hex, port = ''] = /^([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})$/i.exec(where) ?? [];
-      if (hex === undefined || state !== waiting) continue;
-      const address = hex.length === 8 ? fromHex(hex) : ipv6(hex);
+      const [, localAddress = '', , state] = line.trim().split(/\s+/);
+      const [, hex, port = ''] = /^([0-9A-F]{8}|[0-9A-F]{32}):([0-9A-F]{4})$/i.exec(localAddress) ?? [];
+      if (hex === undefined || state !== listeningState) continue;
+      const address = hex.length === 8 ? fromHex(hex) : ipv6FromHex(hex);
       found.set(`${protocol} ${address} ${port}`, { protocol, address, port: parseInt(port, 16) });
     }
   }
@@ -114,7 +114,7 @@ export function listenersOf(sections: Sections): HostFacts['listeners'] {
 }
 
 /** Four words, each little-endian. */
-function ipv6(hex: string): string {
+function ipv6FromHex(hex: string): string {
   const bytes = (hex.match(/.{8}/g) ?? []).flatMap((word) =>
     (word.match(/../g) ?? []).reverse().map((byte) => parseInt(byte, 16)),
   );
@@ -130,10 +130,10 @@ export function answeringOf(sections: Sections, addresses: readonly string[]): H
   return addresses
     .filter((address) => ipaddr.IPv4.isValidFourPartDecimal(address))
     .map((address) => {
-      const [, , flags, hardware] = arp.find(([who]) => who === address) ?? [];
+      const [, , flags, hardware] = arp.find(([ip]) => ip === address) ?? [];
       // ATF_COM 0x2: the hardware address is known
       const known = (parseInt(flags ?? '0', 16) & 2) === 2;
-      const neighbour = neighbours.find(([who]) => who === address);
+      const neighbour = neighbours.find(([ip]) => ip === address);
       const fresh = neighbours.length > 0 ? neighbour?.includes('REACHABLE') === true : known;
       const mac = oneLine(known ? hardware : undefined);
       const answered = pinged.has(address);

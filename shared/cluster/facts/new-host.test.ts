@@ -39,6 +39,6 @@ test.each<[Record<string, string>, object]>([
   [dd(50, '115000 bytes (115 kB, 112 KiB) copied, 0.0601 s, 1.9 MB/s'), { syncMs: 1.2 }],
   [dd(20, '46000 bytes (46 kB) copied, 1.0002 s, 46 kB/s'), { syncMs: 50 }],
   [dd(0, '0 bytes copied, 0.0002 s, 0.0 kB/s'), {}],
-])('reads %j', (sections, facts) => {
+])('parses the probe output %j', (sections, facts) => {
   expect(newHostFacts(new Map(Object.entries(sections)), query, Date.UTC(2026, 2, 1, 12))).toEqual(facts);
 });

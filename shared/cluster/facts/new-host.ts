@@ -2,7 +2,7 @@ import type { HostFacts } from '../../model/facts.ts';
 import type { FactsQuery } from './query.ts';
 import { linesOf, oneLine, type Sections, wholeNumber } from './sections.ts';
 
-/** Security agents that can stop programs, by their systemd services. */
+/** Security agents that can block binaries, by their systemd service names. */
 const agents = {
   aegis: 'Alibaba Cloud Security Center',
   cbagentd: 'Carbon Black Cloud',
@@ -20,7 +20,7 @@ const agents = {
 
 type NewHostFacts = Pick<HostFacts, 'pageBytes' | 'missingKernelOptions' | 'securityAgents' | 'iptables' | 'expiring' | 'syncMs'>;
 
-/** The facts that only a host without a cluster tells. @param now by the host's clock */
+/** Parses the facts that are collected only on a host without a cluster. @param now by the host's clock */
 export function newHostFacts(sections: Sections, { accounts = [] }: FactsQuery, now: number): NewHostFacts {
   const pageBytes = wholeNumber(oneLine(sections.get('page-size')));
   const services = new Set(linesOf(sections, 'services').map((line) => oneLine(line).split(' ')[0]));
@@ -32,9 +32,9 @@ export function newHostFacts(sections: Sections, { accounts = [] }: FactsQuery, 
     ...(pageBytes > 0 && { pageBytes }),
     ...(securityAgents.length > 0 && { securityAgents }),
     ...(expiring.length > 0 && { expiring }),
-    ...kernelOptionsOf(sections),
-    ...iptablesOf(sections),
-    ...syncOf(linesOf(sections, 'synced-writes').map(oneLine).join('\n')),
+    ...parseKernelOptions(sections),
+    ...parseIptables(sections),
+    ...parseSyncLatency(linesOf(sections, 'synced-writes').map(oneLine).join('\n')),
   };
 }
 
@@ -44,13 +44,13 @@ const kernelOptions = [
   ...['NETFILTER_XT_TARGET_REDIRECT', 'NETFILTER_XT_MATCH_COMMENT'],
 ].map((name) => `CONFIG_${name}`);
 
-function kernelOptionsOf(sections: Sections): Pick<HostFacts, 'missingKernelOptions'> {
+function parseKernelOptions(sections: Sections): Pick<HostFacts, 'missingKernelOptions'> {
   // IP_NF is the older name of the same target
-  const set = linesOf(sections, 'kernel-options').map((line) => line.replace(/=.*/s, '').replace('IP_NF_', 'NETFILTER_XT_'));
-  return set.length === 0 ? {} : { missingKernelOptions: kernelOptions.filter((option) => !set.includes(option)) };
+  const enabled = linesOf(sections, 'kernel-options').map((line) => line.replace(/=.*/s, '').replace('IP_NF_', 'NETFILTER_XT_'));
+  return enabled.length === 0 ? {} : { missingKernelOptions: kernelOptions.filter((option) => !enabled.includes(option)) };
 }
 
-/** From `chage -l`; infinite if nothing expires. */
+/** Days until the account or its password expires, from `chage -l`; infinite if neither does. */
 function daysLeft(lines: readonly string[], now: number): number {
   const days = lines.map((line) => {
     const [, end = ''] = /^(?:Password|Account) expires\s+: (.{1,40})$/.exec(line) ?? [];
@@ -60,16 +60,16 @@ function daysLeft(lines: readonly string[], now: number): number {
   return Math.max(0, Math.min(...days));
 }
 
-/** Before 1.8 there was one back end, which is not named. */
-function iptablesOf(sections: Sections): Pick<HostFacts, 'iptables'> {
+/** iptables before 1.8 has only one back end, and does not print its name. */
+function parseIptables(sections: Sections): Pick<HostFacts, 'iptables'> {
   const [, version, nft] = /^iptables v([\d.]{1,12})( \(nf_tables\))?/.exec(oneLine(sections.get('iptables'))) ?? [];
   const hiddenDrops = wholeNumber(oneLine(sections.get('other-iptables')));
   return version === undefined ? {} : { iptables: { version, backEnd: nft === undefined ? 'legacy' : 'nft', hiddenDrops } };
 }
 
-/** From what dd says at its end. */
-function syncOf(said: string): Pick<HostFacts, 'syncMs'> {
-  const writes = wholeNumber(/^(\d+)\+\d+ records out$/m.exec(said)?.[1]);
-  const seconds = / copied, (\d{1,4}(?:\.\d{1,12})?) s/.exec(said)?.[1];
+/** The latency of a synced write, from dd's summary. */
+function parseSyncLatency(output: string): Pick<HostFacts, 'syncMs'> {
+  const writes = wholeNumber(/^(\d+)\+\d+ records out$/m.exec(output)?.[1]);
+  const seconds = / copied, (\d{1,4}(?:\.\d{1,12})?) s/.exec(output)?.[1];
   return writes === 0 || seconds === undefined ? {} : { syncMs: Math.round((Number(seconds) * 10_000) / writes) / 10 };
 }

@@ -12,7 +12,7 @@ const query = {
 const clock = { hostMs: 1_000_000, sentMs: 999_000, receivedMs: 999_400 };
 const facts = (sections: Readonly<Record<string, string>>) => parseFacts(new Map(Object.entries(sections)), query, clock);
 
-describe('sections', () => {
+describe('the sections of probe output', () => {
   it('begin only at the marker, whatever a file contains', () => {
     const answer = '\nM1 os-release\nID=x\nM2 cluster\nevil\n\nM1 hostname\nh\n';
     expect([...splitSections(answer, 'M1')]).toEqual([
@@ -22,20 +22,20 @@ describe('sections', () => {
   });
 });
 
-describe('the clock', () => {
-  it('is read with nanoseconds and without', () => {
+describe('the host’s clock', () => {
+  it('is parsed with or without nanoseconds', () => {
     expect(clockMs('1795358624123456789\n')).toBe(1_795_358_624_123);
     expect(clockMs('1795358624%N\n')).toBe(1_795_358_624_500);
     expect(clockMs('1795358624\n')).toBe(1_795_358_624_500);
   });
 
-  it("is compared with the middle of the operator's measurement", () => {
+  it('is compared with the midpoint of the round trip', () => {
     expect(facts({}).skewMs).toBe(800);
   });
 });
 
-describe('facts', () => {
-  it('are parsed from the answers of a Debian host', () => {
+describe('host facts', () => {
+  it('are parsed from the probe output of a Debian host', () => {
     const found = facts({
       hostname: 'm1\n',
       'machine-id': '3d1219c7\n',
@@ -75,7 +75,7 @@ describe('facts', () => {
     expect(found).not.toHaveProperty('productUuid');
   });
 
-  it('tell which nameservers pods could ask', () => {
+  it('list the nameservers that pods can use', () => {
     const resolverOf = (resolver: string) => facts({ resolver }).resolver;
     expect(facts({}).resolver).toBeUndefined();
     expect(resolverOf('')).toEqual({ path: '/etc/resolv.conf', servers: [] });
@@ -98,7 +98,7 @@ describe('facts', () => {
     expect(facts({ cpus: '0-3,8\n' }).cpus).toBe(5);
   });
 
-  it('include the limits of a host, however large, or none if one is unreadable', () => {
+  it('include the inotify and file limits, however large, or none if one is unreadable', () => {
     const limits = { 'inotify-instances': '128\n', 'inotify-watches': '65536\n', 'file-max': '9223372036854775807\n' };
     expect(facts(limits).limits).toEqual({ inotifyInstances: 128, inotifyWatches: 65536, files: Number.MAX_SAFE_INTEGER });
     expect(facts({ ...limits, 'file-max': 'x' })).not.toHaveProperty('limits');
@@ -110,7 +110,7 @@ describe('facts', () => {
     expect(facts({ mounts: 'cgroup2 /sys/fs/cgroup/unified cgroup2 rw 0 0\n' }).cgroup).toBe('hybrid');
   });
 
-  it('leave out what the host did not tell', () => {
+  it('omit values that the host did not report', () => {
     const found = facts({
       'cpu-flags': '',
       cards: 'bond0 0x1003 1500 - up -\n',
@@ -121,7 +121,7 @@ describe('facts', () => {
     expect(found.mounts[0]).not.toHaveProperty('options');
   });
 
-  it('give the highest x86-64 level of which the processor has every flag', () => {
+  it('give the highest x86-64 level that the CPU fully supports', () => {
     const levelOf = (flags: string) => facts({ 'cpu-flags': `flags\t\t: fpu ${flags}\n` }).cpuLevel;
     const kvm64 = 'sse2 lm pni cx16 lahf_lm';
     const v2 = `${kvm64} ssse3 sse4_1 sse4_2 popcnt`;
@@ -139,7 +139,7 @@ describe('facts', () => {
     expect(facts({ ...both, mounts: 'cgroup2 /sys/fs/cgroup cgroup2 rw 0 0\n' }).cgroupControllers).toEqual(['cpuset', 'io']);
   });
 
-  it('give the options of the mount that is on top, without those that have a value', () => {
+  it('give the options of the topmost mount, except key=value options', () => {
     const mounts = '/dev/sda2 /opt ext4 rw 0 0\n//nas/a /opt cifs rw,noexec,username=li 0 0\n';
     expect(facts({ mounts, space: 'Filesystem\n//nas/a 100 40 60 40% /opt\n' }).mounts[0]?.options).toEqual(['rw', 'noexec']);
   });
@@ -148,7 +148,7 @@ describe('facts', () => {
     expect(facts({ cards: 'ens192 0x1003 1500 00:50:56:00:00:01 up vmxnet3\n' }).cards[0]?.driver).toBe('vmxnet3');
   });
 
-  it('name each proxy variable that has a value, and repeat only an address', () => {
+  it('list each proxy variable that is set, with its value only if that is a plain address', () => {
     const found = facts({
       'systemd-proxies': "HTTPS_PROXY=proxy.example:3128/'\n",
       'login-proxies': 'http_proxy=\nHTTP_PROXY=""\nall_proxy=[fd00::1]:1080\nhttps_proxy=li:secret\nall_proxy=[fd00::1]:1080\n',
@@ -160,14 +160,14 @@ describe('facts', () => {
     ]);
   });
 
-  it('name a firewall only if it is on', () => {
+  it('list a firewall only if it is enabled', () => {
     const firewalls = 'Id=firewalld.service\nActiveState=inactive\n\nId=ufw.service\nActiveState=active\n';
     expect(facts({ firewalls, ufw: 'ENABLED=no\n' }).firewalls).toEqual([]);
     expect(facts({ firewalls, ufw: '# x\nENABLED=yes\n' }).firewalls).toEqual(['ufw']);
     const justEnabled = 'Id=ufw.service\nActiveState=inactive\n';
     expect(facts({ firewalls: justEnabled, ufw: 'ENABLED=yes\n' }).firewalls).toEqual(['ufw']);
     expect(facts({ firewalls: firewalls.replace('inactive', 'active') }).firewalls).toEqual(['firewalld']);
-    // the unit of iptables-persistent has that of iptables-services for another name
+    // iptables-persistent's unit has the name of iptables-services' unit as an alias
     const persistent = 'Id=netfilter-persistent.service\nActiveState=active\n';
     expect(facts({ firewalls: `${persistent}\n${persistent}` }).firewalls).toEqual(['iptables']);
   });
@@ -247,7 +247,7 @@ describe('an address that should be unused', () => {
   });
 });
 
-it('any answer of a host gives valid facts', () => {
+it('parses arbitrary probe output into valid facts', () => {
   const names =
     'hostname machine-id product-uuid os-release kernel memory swaps mounts resolver no-file-types route fib tcp tcp6 udp udp6 selinux ufw cluster machine cpus space cards addresses firewalls programs present answered arp neighbours cpu-flags cgroups cgroup-controllers systemd-proxies login-proxies'.split(
       ' ',

@@ -16,22 +16,22 @@ export interface ClockReading {
  * The output of `date +%s%N`: nanoseconds, or seconds (perhaps with a letter) if date does not support %N; then the middle of
  * that second is used.
  */
-export function clockMs(printed: string): number {
-  const [, seconds = '0', nanoseconds] = /^(\d{10,11}?)(\d{9})?\D*$/.exec(printed.trim()) ?? [];
+export function clockMs(output: string): number {
+  const [, seconds = '0', nanoseconds] = /^(\d{10,11}?)(\d{9})?\D*$/.exec(output.trim()) ?? [];
   return Number(seconds) * 1000 + (nanoseconds === undefined ? 500 : Math.floor(Number(nanoseconds) / 1e6));
 }
 
-/** Parses the raw answer of a probe. Whatever the host wrote, the result is valid and of limited size. */
+/** Parses the raw output of a probe. Whatever the host printed, the result is valid and bounded in size. */
 export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockReading): HostFacts {
-  const os = assignments(sections, 'os-release');
+  const os = parseAssignments(sections, 'os-release');
   const memory = new Map(linesOf(sections, 'memory').map((line) => [line.replace(/:.*/, ''), kibibytes(line)]));
   const uuid = oneLine(sections.get('product-uuid'));
   const cluster = oneLine(sections.get('cluster'));
   const present = linesOf(sections, 'present');
   const defaultRoute = defaultRouteOf(sections);
   const machine = oneLine(sections.get('machine'));
-  const cgroup = cgroupOf(sections);
-  const kubeletArguments = oneLine(assignments(sections, 'kubelet-arguments').get('KUBELET_EXTRA_ARGS'));
+  const cgroup = detectCgroupVersion(sections);
+  const kubeletArguments = oneLine(parseAssignments(sections, 'kubelet-arguments').get('KUBELET_EXTRA_ARGS'));
   return {
     hostname: oneLine(sections.get('hostname')),
     ...(sections.has('transient-name') && { transientName: true as const }),
@@ -44,22 +44,22 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     },
     kernel: oneLine(sections.get('kernel')),
     arch: architectures.get(machine) ?? machine,
-    cpus: cpusOf(oneLine(sections.get('cpus'))),
-    ...cpuLevelOf(sections),
+    cpus: parseCpuCount(oneLine(sections.get('cpus'))),
+    ...parseCpuLevel(sections),
     memoryBytes: memory.get('MemTotal') ?? 0,
     swapBytes: linesOf(sections, 'swaps')
       .slice(1)
       .reduce((sum, line) => Math.min(sum + wholeNumber(line.trim().split(/\s+/)[2]) * 1024, Number.MAX_SAFE_INTEGER), 0),
     cgroup,
-    ...controllersOf(sections, cgroup),
-    ...proxiesOf(sections),
+    ...parseCgroupControllers(sections, cgroup),
+    ...parseProxies(sections),
     systemd: present.includes('/run/systemd/system'),
-    selinux: selinuxOf(sections, present),
-    firewalls: firewallsOf(sections),
+    selinux: parseSelinuxMode(sections, present),
+    firewalls: detectFirewalls(sections),
     cards: nicsOf(sections),
     ...(defaultRoute ? { defaultRoute } : {}),
     ...(sections.has('route') && { routes: routedNetworks(sections) }),
-    ...(sections.has('resolver') && { resolver: resolverOf(linesOf(sections, 'resolver')) }),
+    ...(sections.has('resolver') && { resolver: parseResolver(linesOf(sections, 'resolver')) }),
     ...(kubeletArguments !== '' && { kubeletArguments }),
     ...(sections.has('cni') && { cniConfigurations: linesOf(sections, 'cni').map(oneLine) }),
     ...(sections.has('no-module') && { missingModules: linesOf(sections, 'no-module').map(oneLine) }),
@@ -73,41 +73,41 @@ export function parseFacts(sections: Sections, query: FactsQuery, clock: ClockRe
     listeners: listenersOf(sections),
     clockMs: clock.hostMs,
     skewMs: Math.round(clock.hostMs - (clock.sentMs + clock.receivedMs) / 2),
-    mounts: mountsOf(sections),
+    mounts: parseMounts(sections),
     programs: query.programs.filter((name) => linesOf(sections, 'programs').includes(name)),
     present: query.paths.filter((path) => present.includes(path)),
-    sshHostKeys: sshKeyTypes.flatMap((type) => sshKeyOf(oneLine(sections.get(`ssh-${type}`)))),
+    sshHostKeys: sshKeyTypes.flatMap((type) => parseSshKey(oneLine(sections.get(`ssh-${type}`)))),
     ...newHostFacts(sections, query, clock.hostMs),
-    ...limitsOf(sections),
+    ...parseLimits(sections),
     ...(cluster === '' ? {} : { cluster }),
     answering: answeringOf(sections, query.addresses),
   };
 }
 
-/** Its path, then its content. An address of the host itself (127.0.0.53) is another one inside a pod. */
-function resolverOf([path = '', ...lines]: readonly string[]): NonNullable<HostFacts['resolver']> {
-  const named = lines.flatMap((line) => /^nameserver\s+(\S{1,64})/.exec(line)?.[1] ?? []);
-  const servers = named.filter((server) => !/^(127\.|::1$|0\.)/.test(server));
+/** Parses the path of resolv.conf, followed by its content. A loopback nameserver (127.0.0.53) is unreachable from a pod. */
+function parseResolver([path = '', ...lines]: readonly string[]): NonNullable<HostFacts['resolver']> {
+  const nameservers = lines.flatMap((line) => /^nameserver\s+(\S{1,64})/.exec(line)?.[1] ?? []);
+  const servers = nameservers.filter((server) => !/^(127\.|::1$|0\.)/.test(server));
   // the last one counts: resolv.conf(5)
   const search = lines.flatMap((line) => /^(?:search|domain)\s+([\w.\s-]{1,1000})$/.exec(line)?.[1] ?? []).at(-1);
   return {
     path: path.startsWith('/run/') ? '/run/systemd/resolve/resolv.conf' : '/etc/resolv.conf',
     servers,
-    ...(servers.length < named.length && { loopback: true }),
+    ...(servers.length < nameservers.length && { loopback: true }),
     ...(search?.trim() && { search: search.trim().split(/\s+/) }),
   };
 }
 
 const sshKeyTypes = ['ed25519', 'ecdsa', 'rsa'];
 
-/** `TYPE KEY COMMENT` without the comment; undefined for other lines. */
-const sshKeyOf = (line: string): string[] => {
+/** `TYPE KEY COMMENT` without the comment; empty for other lines. */
+const parseSshKey = (line: string): string[] => {
   const [, type, key] = /^((?:ssh|ecdsa)-[a-z0-9-]{1,40}) ([A-Za-z0-9+/]{16,3000}={0,2})(?: |$)/.exec(line) ?? [];
   return type === undefined || key === undefined ? [] : [`${type} ${key}`];
 };
 
 /** A limit may be a 64-bit number; larger values become the largest exact number of JavaScript. */
-function limitsOf(sections: Sections): Pick<HostFacts, 'limits'> {
+function parseLimits(sections: Sections): Pick<HostFacts, 'limits'> {
   const read = (name: string): number | undefined => {
     const text = oneLine(sections.get(name));
     return /^\d{1,20}$/.test(text) ? Math.min(Number(text), Number.MAX_SAFE_INTEGER) : undefined;
@@ -126,7 +126,7 @@ const kibibytes = (line: string): number =>
   Math.min(wholeNumber(/(\d{1,20}) kB$/.exec(line)?.[1]) * 1024, Number.MAX_SAFE_INTEGER);
 
 /** `NAME=value`, the value with or without quotes. */
-const assignments = (sections: Sections, name: string): ReadonlyMap<string, string> =>
+const parseAssignments = (sections: Sections, name: string): ReadonlyMap<string, string> =>
   new Map(
     linesOf(sections, name).map((line) => [
       line.replace(/=.*/s, ''),
@@ -135,7 +135,7 @@ const assignments = (sections: Sections, name: string): ReadonlyMap<string, stri
   );
 
 /** The number from nproc, or the kernel's list of CPUs such as 0-3,5. */
-function cpusOf(text: string): number {
+function parseCpuCount(text: string): number {
   if (/^\d+$/.test(text) && text !== '0') return wholeNumber(text);
   return text.split(',').reduce((sum, range) => {
     const [, first, last = first] = /^(\d{1,6})(?:-(\d{1,6}))?$/.exec(range) ?? [];
@@ -151,14 +151,14 @@ const cpuLevels = [
   ['avx512bw', 'avx512cd', 'avx512dq', 'avx512f', 'avx512vl'],
 ];
 
-function cpuLevelOf(sections: Sections): Pick<HostFacts, 'cpuLevel'> {
+function parseCpuLevel(sections: Sections): Pick<HostFacts, 'cpuLevel'> {
   const flags = new Set(sections.get('cpu-flags')?.split(/\s+/));
-  const lacking = cpuLevels.findIndex((level) => !level.every((flag) => flags.has(flag)));
-  return lacking === 0 ? {} : { cpuLevel: lacking < 0 ? cpuLevels.length : lacking };
+  const firstUnsupported = cpuLevels.findIndex((level) => !level.every((flag) => flags.has(flag)));
+  return firstUnsupported === 0 ? {} : { cpuLevel: firstUnsupported < 0 ? cpuLevels.length : firstUnsupported };
 }
 
 /** cgroup v2 lists its controllers. Under v1, /proc/cgroups has `NAME HIERARCHY COUNT ENABLED`; hierarchy 0 is not mounted. */
-function controllersOf(sections: Sections, cgroup: HostFacts['cgroup']): Pick<HostFacts, 'cgroupControllers'> {
+function parseCgroupControllers(sections: Sections, cgroup: HostFacts['cgroup']): Pick<HostFacts, 'cgroupControllers'> {
   if (cgroup === 'v2') {
     const listed = sections.get('cgroup-controllers');
     return listed === undefined ? {} : { cgroupControllers: oneLine(listed).match(/\w+/g) ?? [] };
@@ -169,50 +169,50 @@ function controllersOf(sections: Sections, cgroup: HostFacts['cgroup']): Pick<Ho
 }
 
 /** Lines `NAME=HOST:PORT`, perhaps with the quotes of a shell. Any other value is left out, as it might hold a password. */
-function proxiesOf(sections: Sections): Pick<HostFacts, 'proxies'> {
+function parseProxies(sections: Sections): Pick<HostFacts, 'proxies'> {
   const sources = (['systemd', 'login'] as const).filter((source) => sections.has(`${source}-proxies`));
   const proxies = sources.flatMap((source) => {
-    const set = linesOf(sections, `${source}-proxies`).flatMap((line) => {
+    const variables = linesOf(sections, `${source}-proxies`).flatMap((line) => {
       const [, variable, value = ''] = /^((?:https?|all)_proxy)=(.+)$/i.exec(oneLine(line).replace(/["']/g, '')) ?? [];
       const address = /^((?:[\w.-]+|\[[\da-f:.]+\])(?::\d{1,5})?)\/?$/i.exec(value)?.[1] ?? '';
       return variable === undefined ? [] : [{ source, variable, address }];
     });
-    return [...new Map(set.map((one) => [one.variable, one])).values()];
+    return [...new Map(variables.map((one) => [one.variable, one])).values()];
   });
   return sources.length === 0 ? {} : { proxies };
 }
 
 /** The mount point of cgroup2 shows which hierarchy the host uses. */
-function cgroupOf(sections: Sections): HostFacts['cgroup'] {
-  const where = linesOf(sections, 'mounts').flatMap((line) => {
+function detectCgroupVersion(sections: Sections): HostFacts['cgroup'] {
+  const mountPoints = linesOf(sections, 'mounts').flatMap((line) => {
     const [, path, type] = line.split(' ');
     return type === 'cgroup2' ? [path] : [];
   });
-  if (where.includes('/sys/fs/cgroup')) return 'v2';
-  return where.includes('/sys/fs/cgroup/unified') ? 'hybrid' : 'v1';
+  if (mountPoints.includes('/sys/fs/cgroup')) return 'v2';
+  return mountPoints.includes('/sys/fs/cgroup/unified') ? 'hybrid' : 'v1';
 }
 
-function selinuxOf(sections: Sections, present: readonly string[]): HostFacts['selinux'] {
+function parseSelinuxMode(sections: Sections, present: readonly string[]): HostFacts['selinux'] {
   const enforce = sections.get('selinux')?.trim();
   if (enforce !== undefined && enforce !== '') return enforce === '1' ? 'enforcing' : 'permissive';
   return present.includes('/etc/selinux/config') ? 'disabled' : 'absent';
 }
 
 /**
- * Whether ufw is on is in its configuration file: on Ubuntu its service is active even if the firewall is off, and on Debian it is not before the next
- * boot.
+ * ufw's state is read from its configuration file: on Ubuntu its service is active even if the firewall is off, and on Debian it
+ * is inactive until the next boot.
  */
-function firewallsOf(sections: Sections): string[] {
+function detectFirewalls(sections: Sections): string[] {
   const blocks = (sections.get('firewalls') ?? '').split(/\n\s*\n/).filter((block) => /^ActiveState=active$/m.test(block));
   const active = new Set(blocks.map((block) => /^Id=(.*)$/m.exec(block)?.[1]));
-  const isUfwOn = assignments(sections, 'ufw').get('ENABLED') === 'yes';
+  const isUfwOn = parseAssignments(sections, 'ufw').get('ENABLED') === 'yes';
   return firewalls
     .filter(({ id, units }) => (id === 'ufw' ? isUfwOn : units.some((unit) => active.has(unit))))
     .map(({ id }) => id);
 }
 
 /** Sizes from df with the types from /proc/mounts, where a space is written as \040. */
-function mountsOf(sections: Sections): HostFacts['mounts'] {
+function parseMounts(sections: Sections): HostFacts['mounts'] {
   const unescaped = (text: string) =>
     text.replace(/\\([0-7]{3})/g, (_, octal: string) => String.fromCharCode(parseInt(octal, 8)));
   const mounted = new Map(

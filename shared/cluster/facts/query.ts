@@ -6,32 +6,34 @@ export interface FactsQuery {
   readonly paths: readonly string[];
   /** IPv4 addresses that should be unused. */
   readonly addresses: readonly string[];
-  /** On a new host: the users whose expiry is asked for. */
+  /** On a new host: the accounts whose expiry is checked. */
   readonly accounts?: readonly string[];
   /** On a new host: the directory whose disk is measured. */
   readonly disk?: string;
 }
 
-/** Where a node has its data. */
+/** The data directories of a node. */
 type Storage = Readonly<Record<'etcd' | 'containerd' | 'kubelet' | 'logs', string>>;
 
-/** The part of it that one user of the answer needs. */
+/** The part of a `FactsQuery` that one check or planner needs. */
 export interface Needs extends Partial<Pick<FactsQuery, 'programs' | 'paths'>> {
-  /** Paths that depend on where a node has its data. */
+  /** Paths that depend on a node's data directories. */
   readonly data?: (storage: Storage) => readonly string[];
   readonly addresses?: (endpoint: ClusterSpec['endpoint']) => readonly string[];
 }
 
-/** The queries of several users, combined without duplicates. */
+/** Combines the needs of several checks into one query, without duplicates. */
 export function queryFor(
   needs: readonly Needs[],
   endpoint: ClusterSpec['endpoint'] | undefined,
   storages: readonly Storage[],
 ): FactsQuery {
-  const each = (of: (one: Needs) => readonly string[] | undefined) => [...new Set(needs.flatMap((one) => of(one) ?? []))];
+  const collect = (select: (one: Needs) => readonly string[] | undefined) => [
+    ...new Set(needs.flatMap((one) => select(one) ?? [])),
+  ];
   return {
-    programs: each(({ programs }) => programs),
-    paths: each(({ paths = [], data }) => [...paths, ...(data ? storages.flatMap(data) : [])]),
-    addresses: each(({ addresses }) => endpoint && addresses?.(endpoint)),
+    programs: collect(({ programs }) => programs),
+    paths: collect(({ paths = [], data }) => [...paths, ...(data ? storages.flatMap(data) : [])]),
+    addresses: collect(({ addresses }) => endpoint && addresses?.(endpoint)),
   };
 }

@@ -1,28 +1,28 @@
-/** The sections of a raw probe answer, by name. A section is missing if the host has no such file or program. */
+/** The sections of raw probe output, by name. A section is missing if the host has no such file or binary. */
 export type Sections = ReadonlyMap<string, string>;
 
 /** The largest section that is accepted from a host, in characters: the helper sends no more of a file. */
-const LONGEST = 262_144;
+const MAX_SECTION_LENGTH = 262_144;
 
-/** Splits a probe's answer at the lines `MARK NAME`. */
-export function splitSections(answer: string, mark: string): Sections {
+/** Splits probe output at the lines `MARKER NAME`. */
+export function splitSections(output: string, marker: string): Sections {
   const sections = new Map<string, string>();
-  for (const part of answer.split(`\n${mark} `).slice(1)) {
+  for (const part of output.split(`\n${marker} `).slice(1)) {
     const end = part.indexOf('\n');
-    sections.set(end < 0 ? part : part.slice(0, end), end < 0 ? '' : part.slice(end + 1, end + 1 + LONGEST));
+    sections.set(end < 0 ? part : part.slice(0, end), end < 0 ? '' : part.slice(end + 1, end + 1 + MAX_SECTION_LENGTH));
   }
   return sections;
 }
 
 /** The largest number of entries that is accepted from a host. */
-const MOST = 4096;
+const MAX_LINES = 4096;
 
 /** The non-empty lines of a section. */
 export const linesOf = (sections: Sections, name: string): string[] =>
   (sections.get(name) ?? '')
     .split('\n')
     .filter((line) => line.trim() !== '')
-    .slice(0, MOST);
+    .slice(0, MAX_LINES);
 
 /** A short text on one line, without control characters and invisible characters. */
 export const oneLine = (text: string | undefined): string =>

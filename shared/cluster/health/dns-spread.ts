@@ -4,8 +4,8 @@ export const dnsNodesQuery: readonly string[] = [
   'jsonpath={range .items[*]}{.metadata.name} {.spec.nodeName} {.metadata.deletionTimestamp}{"\\n"}{end}',
 ];
 
-/** The pods that have a node and are not being deleted, and their distinct nodes. */
-export function dnsNodes(answer: string): { readonly pods: readonly string[]; readonly nodes: readonly string[] } {
-  const rows = [...answer.matchAll(/^([a-z0-9][a-z0-9.-]{0,252}) ([a-z0-9][a-z0-9.-]{0,252}) ?$/gm)];
+/** Parses the output of `dnsNodesQuery`: the scheduled pods that are not terminating, and their distinct nodes. */
+export function dnsNodes(output: string): { readonly pods: readonly string[]; readonly nodes: readonly string[] } {
+  const rows = [...output.matchAll(/^([a-z0-9][a-z0-9.-]{0,252}) ([a-z0-9][a-z0-9.-]{0,252}) ?$/gm)];
   return { pods: rows.map(([, pod = '']) => pod), nodes: [...new Set(rows.map(([, , node = '']) => node))] };
 }

@@ -4,7 +4,7 @@ import { unmet } from '../../problems/unmet.ts';
 import { etcdctl } from './etcd.ts';
 import { etcdJson, wide } from './etcd-json.ts';
 
-/** Asks every member for a hash of all its keys. */
+/** Queries every member for a hash of all its keys. */
 export const etcdHashQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'endpoint', 'hashkv', '--cluster', '-w', 'json'];
 
 const hashes = z
@@ -12,9 +12,9 @@ const hashes = z
   .min(1)
   .max(50);
 
-/** The members whose data differs. */
-export function hashUnmet(answer: string): string[] {
-  const found = hashes.safeParse(etcdJson(answer)).data;
+/** Checks that all members have the same hash and revision; empty if they do. */
+export function hashUnmet(output: string): string[] {
+  const found = hashes.safeParse(etcdJson(output)).data;
   if (found === undefined) return [unmet('etcd-silent')];
   const different = new Set(found.map(({ HashKV: { hash, header } }) => `${hash} ${header.revision}`));
   return different.size === 1 ? [] : [unmet('etcd-differs', different.size)];

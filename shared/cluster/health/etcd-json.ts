@@ -7,8 +7,8 @@ export const wide = z.union([z.string().regex(/^\d{1,20}$/), z.number().int().mi
 export const inHex = (decimal: string): string => BigInt(decimal).toString(16);
 
 /** Parses the first JSON list or object in etcdctl's output, with 64-bit numbers as strings; null if there is none. */
-export function etcdJson(answer: string): unknown {
-  const line = answer.split('\n').find((one) => one.startsWith('[') || one.startsWith('{'));
+export function etcdJson(output: string): unknown {
+  const line = output.split('\n').find((one) => one.startsWith('[') || one.startsWith('{'));
   try {
     // only after a key: the text of an alarm has a member's id too
     return JSON.parse((line ?? 'null').replace(/(?<!\\)":\s*(\d{10,20})(?=[,}\s])/g, '":"$1"'));

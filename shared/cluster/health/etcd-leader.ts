@@ -3,13 +3,13 @@ import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { etcdctl } from './etcd.ts';
 import { etcdJson, inHex, wide } from './etcd-json.ts';
 
-/** Asks every member for its state, which includes its id and the leader's. */
+/** Queries every member for its status, which includes its id and the leader's. */
 export const etcdStatusQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'endpoint', 'status', '--cluster', '-w', 'json'];
 
-/** Asks only the member of this host. */
+/** Queries only the member on this host. */
 export const etcdOwnStatusQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'endpoint', 'status', '-w', 'json'];
 
-/** Moves the leadership from this host's member, which must have it, to another member. */
+/** Transfers leadership from this host's member, which must be the leader, to another member. */
 export const etcdMoveLeader = (pki: EtcdClientPki, to: string) => [...etcdctl(pki), 'move-leader', to];
 
 const status = z.object({
@@ -28,13 +28,13 @@ export interface EtcdMemberState {
   readonly id: string;
   readonly leads: boolean;
   readonly learner: boolean;
-  /** The index of the last entry in the common log that it has applied. */
+  /** The index of the last Raft log entry that it has applied. */
   readonly applied: number;
 }
 
 /** The members that answered and know a leader; undefined if etcd did not answer. */
-export function etcdStates(answer: string): EtcdMemberState[] | undefined {
-  const parsed = statuses.safeParse(etcdJson(answer)).data;
+export function etcdStates(output: string): EtcdMemberState[] | undefined {
+  const parsed = statuses.safeParse(etcdJson(output)).data;
   return parsed
     ?.filter(({ Status: { leader } }) => leader !== '0')
     .map(({ Status: { header, leader, isLearner = false, raftAppliedIndex } }) => ({

@@ -5,13 +5,14 @@ import type { EtcdClientPki } from '../../plan/resources/health-check.ts';
 import { etcdctl } from './etcd.ts';
 import { etcdJson, inHex, wide } from './etcd-json.ts';
 
-// Facts: `etcdctl -w json` prints the messages in etcd's rpc.proto.
+// `etcdctl -w json` prints the messages in etcd's rpc.proto.
 
-/** Asks the member on this host for the list of members, which requires a quorum. */
+/** Queries the member on this host for the list of members, which requires a quorum. */
 export const etcdMembersQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'member', 'list', '-w', 'json'];
 
 /** Text from a host, with a length limit and without control characters. */
-export const printable = (most: number) => z.string().transform((text) => text.replace(/[^\x20-\x7e]/g, '').slice(0, most));
+export const printable = (maxLength: number) =>
+  z.string().transform((text) => text.replace(/[^\x20-\x7e]/g, '').slice(0, maxLength));
 
 const members = z.object({
   header: z.object({ member_id: wide.default('0') }).default({ member_id: '0' }),
@@ -27,10 +28,10 @@ const members = z.object({
     .max(50),
 });
 
-/** The members in an answer to `etcdMembersQuery`, by id; undefined if there was no answer. */
-export function etcdMembersOf(answer: string): EtcdMember[] | undefined {
+/** Parses the output of `etcdMembersQuery`, sorted by id; undefined if etcd did not answer. */
+export function etcdMembersOf(output: string): EtcdMember[] | undefined {
   return members
-    .safeParse(etcdJson(answer))
+    .safeParse(etcdJson(output))
     .data?.members.map(({ ID, name, peerURLs, isLearner }) => ({
       id: inHex(ID),
       name,
@@ -41,8 +42,8 @@ export function etcdMembersOf(answer: string): EtcdMember[] | undefined {
 }
 
 /** The id of the member that answered `etcdMembersQuery`. */
-export function etcdAnsweredBy(answer: string): string | undefined {
-  const id = members.safeParse(etcdJson(answer)).data?.header.member_id;
+export function etcdAnsweredBy(output: string): string | undefined {
+  const id = members.safeParse(etcdJson(output)).data?.header.member_id;
   return id === undefined ? undefined : inHex(id);
 }
 

@@ -3,10 +3,10 @@ import { type EtcdAlarm, etcdAlarm } from '../../model/observed.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 import { etcdJson, wide } from './etcd-json.ts';
 
-// Facts: https://etcd.io/docs/v3.6/op-guide/maintenance/. Under an alarm `endpoint status` succeeds and lists it among its
+// Source: https://etcd.io/docs/v3.6/op-guide/maintenance/. Under an alarm `endpoint status` succeeds and lists it among its
 // errors, as `memberID:13668033151171901709 alarm:NOSPACE`; `endpoint health` fails.
 
-/** The alarms that these errors of etcd name. */
+/** The alarms named in etcd's error messages. */
 export const alarmsIn = (errors: readonly string[]): EtcdAlarm[] =>
   etcdAlarm.options.filter((alarm) => errors.some((error) => error.includes(alarm)));
 
@@ -29,9 +29,9 @@ export interface EtcdDatabase {
   readonly alarms: readonly EtcdAlarm[];
 }
 
-/** The databases in an answer to `endpoint status`; undefined if no member answered. */
-export const etcdDatabases = (answer: string): EtcdDatabase[] | undefined =>
-  statuses.safeParse(etcdJson(answer)).data?.map(({ Endpoint, Status: { header, dbSize, errors } }) => ({
+/** Parses the databases from the output of `endpoint status`; undefined if no member answered. */
+export const etcdDatabases = (output: string): EtcdDatabase[] | undefined =>
+  statuses.safeParse(etcdJson(output)).data?.map(({ Endpoint, Status: { header, dbSize, errors } }) => ({
     endpoint: Endpoint,
     revision: header.revision,
     size: dbSize,
@@ -41,21 +41,24 @@ export const etcdDatabases = (answer: string): EtcdDatabase[] | undefined =>
 /** Where a member serves its metrics, in either topology. */
 export const etcdMetricsUrl = 'http://127.0.0.1:2381';
 
-/** Asks the member on this host for its quota, which etcd 3.5 has only in its metrics. kubectl is the HTTP client of every node. */
+/**
+ * Queries the local member for its quota, which etcd 3.5 exposes only as a metric. kubectl serves as the HTTP client, because
+ * every node has it.
+ */
 export const etcdQuotaQuery = (layout: HostLayout): string[] => [
   ...['sh', '-c', '"$@" | grep ^etcd_server_quota_backend_bytes', 'sh'],
   ...[layout.kubectl, '--request-timeout=3s', '--token=none', '--server', etcdMetricsUrl, 'get', '--raw', '/metrics'],
 ];
 
-/** The quota in bytes in an answer to `etcdQuotaQuery`; undefined if there is none. */
-export const etcdQuotaIn = (answer: string): number | undefined =>
+/** Parses the output of `etcdQuotaQuery`, in bytes; undefined if it has no quota. */
+export const etcdQuotaIn = (output: string): number | undefined =>
   z
     .int()
     .min(1)
-    .safeParse(Number(/^etcd_server_quota_backend_bytes (\S{1,30})$/m.exec(answer)?.[1])).data;
+    .safeParse(Number(/^etcd_server_quota_backend_bytes (\S{1,30})$/m.exec(output)?.[1])).data;
 
 /** More than the largest request that etcd accepts, in bytes. */
 const largestWrite = 2 * 2 ** 20;
 
-/** Whether a database of this size takes a write without raising NOSPACE. */
+/** Whether a database of this size accepts a write without raising NOSPACE. */
 export const fitsQuota = (size: number, quota: number): boolean => size + largestWrite <= quota;

@@ -12,16 +12,16 @@ export const etcdctlAccess = (pki: EtcdClientPki, endpoint = 'https://127.0.0.1:
   `--key=${pki.key}`,
 ];
 
-/** The same for a question, with a short time limit. */
+/** The same with a short timeout, for queries. */
 export const etcdctl = (pki: EtcdClientPki, endpoint?: string): readonly string[] => [
   ...etcdctlAccess(pki, endpoint),
   '--command-timeout=3s',
 ];
 
-/** Asks every member for its health. etcdctl exits non-zero if one is unhealthy, but still prints all of them. */
+/** Queries every member for its health. etcdctl exits non-zero if one is unhealthy, but still prints all of them. */
 export const etcdHealthQuery = (pki: EtcdClientPki) => [...etcdctl(pki), 'endpoint', 'health', '--cluster', '-w', 'json'];
 
-// limits: an answer must have URLs of members, and not more members than etcd can have
+// endpoints must be URLs, and the number of members is bounded
 const health = z
   .array(
     z.object({
@@ -33,23 +33,23 @@ const health = z
   .max(50);
 
 /** The members and their health; undefined if etcd did not answer. */
-export const etcdMembers = (answer: string): z.infer<typeof health> | undefined =>
-  health.safeParse(jsonIn(answer.split('\n').find((l) => l.startsWith('[')) ?? '')).data;
+export const etcdMembers = (output: string): z.infer<typeof health> | undefined =>
+  health.safeParse(jsonIn(output.split('\n').find((l) => l.startsWith('[')) ?? '')).data;
 
 /**
- * What is wrong with an etcd that should have this many members; empty if all of them are there and healthy. etcdctl names an alarm
- * only for a member that has answered a read with a quorum.
+ * Checks that etcd has this many members, all healthy; empty if it does. etcdctl reports an alarm only for a member that has
+ * answered a quorum read.
  */
-export function etcdUnmet(answer: string, members: number, despiteNospace = false): string[] {
-  const found = etcdMembers(answer);
+export function etcdUnmet(output: string, members: number, ignoreNospace = false): string[] {
+  const found = etcdMembers(output);
   if (!found) return [unmet('etcd-silent')];
   const reasons = found
     .filter((m) => !m.health)
     .flatMap(({ endpoint, error = '' }) => {
       const alarms = alarmsIn([error]);
       if (alarms.length === 0) return [endpoint];
-      return alarms.filter((alarm) => !despiteNospace || alarm !== 'NOSPACE').map((alarm) => unmet('etcd-alarm', alarm));
+      return alarms.filter((alarm) => !ignoreNospace || alarm !== 'NOSPACE').map((alarm) => unmet('etcd-alarm', alarm));
     });
-  const sick = [...new Set(reasons)];
-  return bounded(found.length === members ? sick : [...sick, unmet('etcd-members', `${found.length}/${members}`)]);
+  const unhealthy = [...new Set(reasons)];
+  return bounded(found.length === members ? unhealthy : [...unhealthy, unmet('etcd-members', `${found.length}/${members}`)]);
 }

@@ -1,7 +1,7 @@
 import { bounded } from '../../problems/unmet.ts';
 
-// Facts: https://kubernetes.io/docs/reference/node/node-status/#heartbeats. A kubelet that restarts may leave an unchanged status alone, and
-// one that has just registered has no lease for 10 s. So either counts as its heartbeat.
+// Source: https://kubernetes.io/docs/reference/node/node-status/#heartbeats. A restarted kubelet may not update an unchanged
+// status, and a newly registered one has no lease for 10 s. So either counts as a heartbeat.
 
 const ready = '.status.conditions[?(@.type=="Ready")]';
 
@@ -17,23 +17,25 @@ export interface NodeReady {
   readonly ready: boolean;
 }
 
-/** The nodes from an answer to `nodesQuery`; unreadable lines are ignored. */
-export const nodesOf = (answer: string): NodeReady[] =>
-  [...answer.matchAll(/^([a-z0-9.-]{1,253}) (\w*)(?: \S* )?$/gm)].map(([, name = '', status]) => ({
+/** Parses the output of `nodesQuery`; unreadable lines are ignored. */
+export const nodesOf = (output: string): NodeReady[] =>
+  [...output.matchAll(/^([a-z0-9.-]{1,253}) (\w*)(?: \S* )?$/gm)].map(([, name = '', status]) => ({
     name,
     ready: status === 'True',
   }));
 
 /** The names of the given nodes that are not Ready yet. */
-export function nodesNotReady(answer: string, wanted: readonly string[]): string[] {
-  const ready = new Set(nodesOf(answer).flatMap((node) => (node.ready ? [node.name] : [])));
+export function nodesNotReady(output: string, wanted: readonly string[]): string[] {
+  const ready = new Set(nodesOf(output).flatMap((node) => (node.ready ? [node.name] : [])));
   return bounded(wanted.filter((name) => !ready.has(name)));
 }
 
-/** The heartbeats of each node in an answer to `nodesQuery`, in seconds since the epoch. Its kubelet wrote them, by the clock of its host. */
-export function heartbeatsOf(answer: string): Map<string, number[]> {
+/**
+ * Parses each node's heartbeats from the output of `nodesQuery`, in seconds since the epoch, by the clock of the kubelet's host.
+ */
+export function heartbeatsOf(output: string): Map<string, number[]> {
   const found = new Map<string, number[]>();
-  for (const [, name = '', time = ''] of answer.matchAll(/^([a-z0-9.-]{1,253}) \w* {1,2}([\d:.TZ-]{20,30}) ?$/gm)) {
+  for (const [, name = '', time = ''] of output.matchAll(/^([a-z0-9.-]{1,253}) \w* {1,2}([\d:.TZ-]{20,30}) ?$/gm)) {
     const seconds = Date.parse(time) / 1000;
     if (!Number.isNaN(seconds)) found.set(name, [...(found.get(name) ?? []).slice(-1), seconds]);
   }
@@ -47,8 +49,8 @@ export interface KubeletSample {
   readonly heartbeats: readonly number[];
 }
 
-/** The host and the API are asked at the same time, and the API may answer so much later, in seconds. */
-const ANSWER_SECONDS = 15;
+/** The host and the API are queried concurrently; the API may answer up to this many seconds later. */
+const API_DELAY_SECONDS = 15;
 
 /**
  * Whether a kubelet has reported since it started. The clock of its host may have been set in between: then a heartbeat in the future does
@@ -56,5 +58,5 @@ const ANSWER_SECONDS = 15;
  */
 export function hasReported({ started, now, heartbeats }: KubeletSample, previous?: KubeletSample): boolean {
   const isNew = (time: number): boolean => previous?.started === started && !previous.heartbeats.includes(time);
-  return heartbeats.some((time) => (time >= started && time <= now + ANSWER_SECONDS) || isNew(time));
+  return heartbeats.some((time) => (time >= started && time <= now + API_DELAY_SECONDS) || isNew(time));
 }

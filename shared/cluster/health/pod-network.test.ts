@@ -16,8 +16,8 @@ const objects = loadAll(testPodManifest(['m1', 'w1'], 'docker.io/library/busybox
 const pods = daemonSet.parse(objects.at(-1)).spec.template.spec;
 const [{ env, image }] = pods.containers;
 
-describe('the pods that test the network', () => {
-  test('are in one namespace with everything else, so that removing it removes all', () => {
+describe('the manifest of the pod network test', () => {
+  test('puts all objects in one namespace, so that deleting it cleans up everything', () => {
     const [namespace, ...rest] = z
       .array(z.object({ kind: z.string(), metadata: z.object({ name: z.string(), namespace: z.string().optional() }) }))
       .parse(objects);
@@ -25,7 +25,7 @@ describe('the pods that test the network', () => {
     expect(rest.map((o) => o.metadata.namespace)).toEqual(rest.map(() => testNamespace));
   });
 
-  test("run on the given nodes, and expect the same number of addresses from the cluster's DNS", () => {
+  test('runs a pod on each given node, and expects as many addresses from DNS', () => {
     // the API accepts one name in each term; terms are alternatives
     expect(JSON.stringify(pods.affinity).match(/"values":\[[^\]]*\]/g)).toEqual(['"values":["m1"]', '"values":["w1"]']);
     expect(image).toBe('docker.io/library/busybox:1.36');

@@ -6,11 +6,11 @@ const testNamespace = 'barque-proof';
 export const namespacesQuery: readonly string[] = ['get', 'namespaces', '-o', 'name'];
 
 /**
- * The namespaces of earlier tests in an answer to `namespacesQuery`, and a free one for the next. An earlier one is never used again: its pods
- * tell of the past, and its deletion may take minutes, or never end while an aggregated API is down.
+ * Finds the namespaces of earlier tests in the output of `namespacesQuery`, and a free name for the next. A namespace is never
+ * reused: its pods hold outdated results, and deleting it may take minutes, or hang while an aggregated API is down.
  */
-export function testNamespaces(answer: string): { readonly earlier: readonly string[]; readonly next: string } {
-  const earlier = new Set(answer.match(/(?<=^namespace\/)barque-proof(?:-\d{1,6})?$/gm));
+export function testNamespaces(output: string): { readonly earlier: readonly string[]; readonly next: string } {
+  const earlier = new Set(output.match(/(?<=^namespace\/)barque-proof(?:-\d{1,6})?$/gm));
   let next = testNamespace;
   for (let n = 2; earlier.has(next); n++) next = `${testNamespace}-${n}`;
   return { earlier: [...earlier], next };
@@ -21,7 +21,7 @@ export const testedNodes = 25;
 
 /**
  * Headless services with the same pods. With the Corefile of kubeadm before 1.32, an answer from before all pods had their addresses is
- * cached for 30 s, so a pod goes on to the next name after three rounds.
+ * cached for 30 s, so a pod switches to the next name after three rounds.
  */
 const peerServices = ['peers', 'peers-2', 'peers-3'];
 
@@ -70,7 +70,7 @@ const addresses = `answers() {
 
 /**
  * The pods on the given nodes, and the services through which they find each other.
- * @param factor what their time limits and pauses are multiplied by
+ * @param factor the multiplier for their timeouts and pauses
  */
 export function testPodManifest(
   nodes: readonly string[],

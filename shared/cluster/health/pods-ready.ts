@@ -14,32 +14,33 @@ export const podsQuery = (namespace: string) => [
 const podLine = /^([a-z0-9.-]{1,253}) (\w*) (\w*)(?: ([a-z0-9.-]{0,253})( .*)?)?$/gm;
 
 /**
- * The pods that are not Ready, without those that have ended; also reports that there are no pods at all. Unreadable lines of an answer
- * to `podsQuery` are ignored.
- * @param unreachable host names of offline nodes, whose pods are ignored
- * @param of the names of Deployments and the like whose pods count; by default all pods do
- * @param except each excuses one pod
+ * Lists the pods in the output of `podsQuery` that are neither Ready nor completed; also reports if there are no pods at all.
+ * Unreadable lines are ignored.
+ * @param unreachable host names of unreachable nodes, whose pods are ignored
+ * @param workloads the names of the workloads whose pods are checked; all by default
+ * @param except each entry exempts one pod
  */
 export function podsNotReady(
-  answer: string,
+  output: string,
   unreachable: readonly string[] = [],
-  of?: readonly string[],
+  workloads?: readonly string[],
   except: readonly UnreadyPod[] = [],
 ): string[] {
-  const pods = [...answer.matchAll(podLine)].filter(
+  const pods = [...output.matchAll(podLine)].filter(
     ([, name = '', , , node]) =>
-      (node === undefined || !unreachable.includes(node)) && (of === undefined || of.some((one) => name.startsWith(`${one}-`))),
+      (node === undefined || !unreachable.includes(node)) &&
+      (workloads === undefined || workloads.some((one) => name.startsWith(`${one}-`))),
   );
   if (pods.length === 0) return [unmet('no-pods')];
-  // one whose pods are refused has none
-  const without = (of ?? []).filter((one) => !pods.some(([, name = '']) => name.startsWith(`${one}-`)));
-  if (without.length > 0) return bounded(without);
-  // one that failed stays in the list, such as a pod that was evicted, and others have taken its place; but nothing takes that of a static pod, whose
-  // name ends with its node's
-  const isOver = (name = '', phase = '', node = '') =>
+  // a workload has no pods if admission rejects them
+  const withoutPods = (workloads ?? []).filter((one) => !pods.some(([, name = '']) => name.startsWith(`${one}-`)));
+  if (withoutPods.length > 0) return bounded(withoutPods);
+  // a failed pod, such as an evicted one, stays listed after it was replaced; but nothing replaces a static pod, whose name ends
+  // with its node's
+  const hasCompleted = (name = '', phase = '', node = '') =>
     phase === 'Succeeded' || (phase === 'Failed' && (node === '' || !name.endsWith(`-${node}`)));
-  const waiting = pods.filter(([, name, phase, ready, node]) => !isOver(name, phase, node) && ready !== 'True');
-  // the longest first, so that `dns-` does not take a pod of `dns-cache-`
+  const waiting = pods.filter(([, name, phase, ready, node]) => !hasCompleted(name, phase, node) && ready !== 'True');
+  // longest prefix first, so that `dns-` does not match a pod of `dns-cache-`
   for (const { prefix, node: bound } of except.toSorted((a, b) => b.prefix.length - a.prefix.length)) {
     const at = waiting.findIndex(([, name = '', , , node]) => name.startsWith(prefix) && (bound === undefined || bound === node));
     if (at >= 0) waiting.splice(at, 1);
@@ -54,19 +55,19 @@ export interface ReadyPod {
   readonly containers: readonly string[];
 }
 
-/** The Ready pods in an answer to `podsQuery`. */
-export const readyPodsIn = (answer: string): ReadyPod[] =>
-  [...answer.matchAll(podLine)].flatMap(([, name = '', phase, ready, node = '', ids = '']) =>
+/** The Ready pods in the output of `podsQuery`. */
+export const readyPodsIn = (output: string): ReadyPod[] =>
+  [...output.matchAll(podLine)].flatMap(([, name = '', phase, ready, node = '', ids = '']) =>
     phase === 'Running' && ready === 'True' ? [{ name, node, containers: ids.match(/[0-9a-f]{64}/g) ?? [] }] : [],
   );
 
-/** How many pods in an answer to `podsQuery` are Ready: `11/12 Ready`. */
-export const readyPods = (answer: string): string =>
-  `${answer.match(/^\S+ \w* True\b/gm)?.length ?? 0}/${answer.match(/^\S+ /gm)?.length ?? 0} Ready`;
+/** How many pods in the output of `podsQuery` are Ready: `11/12 Ready`. */
+export const readyPods = (output: string): string =>
+  `${output.match(/^\S+ \w* True\b/gm)?.length ?? 0}/${output.match(/^\S+ /gm)?.length ?? 0} Ready`;
 
-/** An answer to `podsQuery` with only the static pods, and those of the workloads with these names. */
-export const onlyPodsOf = (answer: string, workloads: readonly string[]): string =>
-  [...answer.matchAll(podLine)]
+/** Filters the output of `podsQuery` to the static pods and the pods of the named workloads. */
+export const onlyPodsOf = (output: string, workloads: readonly string[]): string =>
+  [...output.matchAll(podLine)]
     .filter(([, name = '', , , node = '']) => name.endsWith(`-${node}`) || workloads.some((one) => name.startsWith(`${one}-`)))
     .map(([line]) => `${line}\n`)
     .join('');

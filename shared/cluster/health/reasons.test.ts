@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { reasonsOf } from './reasons.ts';
 
-test('reasons of the named nodes are kept, without duplicates and empty answers', () => {
+test('keeps the reasons of the named nodes, without duplicates or empty ones', () => {
   const lines = [
     'm1: KubeletReady: kubelet is posting ready status',
     'w1: NodeStatusUnknown: Kubelet stopped posting node status.',

@@ -40,12 +40,12 @@ export const reasonsOf = (lines: readonly string[], names: readonly string[]): s
   });
 };
 
-/** Reasons of warnings about a pod whose containers are not created yet. */
+/** The reasons of Warning events for a pod whose containers are not created yet. */
 const whileCreating = ['FailedCreatePodSandBox', 'NetworkNotReady', 'FailedMount', 'FailedAttachVolume'];
 
 /**
- * The warnings that agree with the present state of their pods. Events are kept for an hour, long after their cause has gone.
- * @param states lines of an answer to `podReasonsQuery`; they also say why a pod is not scheduled now
+ * The Warning events that match the current state of their pods. Events last an hour, long after their cause is gone.
+ * @param states the output lines of `podReasonsQuery`; they also say why a pod is unscheduled now
  */
 export function currentWarnings(warnings: readonly string[], states: readonly string[]): string[] {
   return warnings.filter((line) => {
@@ -53,11 +53,11 @@ export function currentWarnings(warnings: readonly string[], states: readonly st
     const state = states.find((one) => one.startsWith(`${pod}: `)) ?? '';
     if (reason === 'FailedScheduling' || reason === 'NodeNotReady') return false;
     if (whileCreating.includes(reason)) return /\b(ContainerCreating|PodInitializing)\b/.test(state);
-    // a probe fails while the container runs; all else is about one that waits
+    // probes fail on running containers; all other warnings concern waiting ones
     return reason === 'Unhealthy' || state !== '';
   });
 }
 
-/** The log of a kubelet that reports to the API, without what was logged before its present start. */
+/** The lines that a running kubelet has logged since its latest start. */
 export const sinceKubeletStart = (log: readonly string[]): readonly string[] =>
   log.slice(log.findLastIndex((line) => line.includes('"Started kubelet"')) + 1);

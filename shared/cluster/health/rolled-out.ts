@@ -1,6 +1,6 @@
 import { bounded } from '../../problems/unmet.ts';
 
-/** Prints a line for each DaemonSet: its name, its generation, and of its status the generation and the numbers of pods. */
+/** Prints one line for each DaemonSet: its name, generation, observed generation and pod counts. */
 export const daemonSetsQuery = (namespace: string): readonly string[] => {
   const status = ['observedGeneration', 'desiredNumberScheduled', 'updatedNumberScheduled', 'numberAvailable'];
   const fields = ['.metadata.name', '.metadata.generation', ...status.map((name) => `.status.${name}`)];
@@ -9,12 +9,12 @@ export const daemonSetsQuery = (namespace: string): readonly string[] => {
 };
 
 /**
- * The DaemonSets that do not have an available pod of their latest version on every node yet. Unreadable lines of an answer to
- * `daemonSetsQuery` are ignored; a number that is 0 may be missing.
+ * The DaemonSets in the output of `daemonSetsQuery` that do not yet have an available, up-to-date pod on every node. Unreadable
+ * lines are ignored; a count of 0 may be omitted.
  */
-export const notRolledOut = (answer: string, except: readonly string[] = [], only?: readonly string[]): string[] =>
+export const notRolledOut = (output: string, except: readonly string[] = [], only?: readonly string[]): string[] =>
   bounded(
-    [...answer.matchAll(/^([a-z0-9.-]{1,253}) (\d*) (\d*) (\d*) (\d*) (\d*)$/gm)].flatMap(([, name = '', ...numbers]) => {
+    [...output.matchAll(/^([a-z0-9.-]{1,253}) (\d*) (\d*) (\d*) (\d*) (\d*)$/gm)].flatMap(([, name = '', ...numbers]) => {
       const [generation, observed, desired, updated, available] = numbers.map(Number);
       return except.includes(name) ||
         only?.includes(name) === false ||

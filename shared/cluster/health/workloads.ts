@@ -1,16 +1,16 @@
 import { z } from 'zod';
 import { jsonIn } from '../../model/text/json.ts';
 
-// How available workloads are, before a drain and after it. Only disruption budgets make Kubernetes itself wait for that.
+// Compares the availability of workloads before and after a drain. Kubernetes itself waits only for PodDisruptionBudgets.
 
-const lineOf = (fields: readonly string[]): string =>
+const jsonpathRows = (fields: readonly string[]): string =>
   `jsonpath={range .items[*]}${fields.map((field) => `{${field}}`).join('{"\\t"}')}{"\\n"}{end}`;
 const controller = '.metadata.ownerReferences[?(@.controller==true)]';
 
 /** The arguments of kubectl for `workloadPodsIn`. */
 export const workloadPodsQuery: readonly string[] = [
   ...['get', 'pods', '--all-namespaces', '-o'],
-  lineOf([
+  jsonpathRows([
     ...['.metadata.namespace', '.metadata.name', '.spec.nodeName', '.status.phase'],
     ...['.status.conditions[?(@.type=="Ready")].status', '.metadata.deletionTimestamp', '.spec.restartPolicy'],
     ...[`${controller}.kind`, `${controller}.name`, '.metadata.labels.pod-template-hash'],
@@ -24,11 +24,11 @@ export interface WorkloadPod {
   readonly name: string;
   /** Empty until it is scheduled. */
   readonly node: string;
-  /** A terminating pod is not. */
+  /** False for a terminating pod. */
   readonly isReady: boolean;
   /** Its controller, or the Deployment of its ReplicaSet. */
   readonly owner: { readonly kind: string; readonly name: string } | undefined;
-  /** Whether it ends by itself, as that of a Job does. */
+  /** Whether it runs to completion, like a Job's pod. */
   readonly runsToCompletion: boolean;
   /** Such as `Unschedulable` or `ImagePullBackOff`; else its phase. */
   readonly state: string;
@@ -36,9 +36,9 @@ export interface WorkloadPod {
 
 const isName = (text: string): boolean => /^[a-z0-9][a-z0-9.-]{0,252}$/.test(text);
 
-/** Unreadable lines are ignored. */
-export const workloadPodsIn = (answer: string): WorkloadPod[] =>
-  answer.split('\n').flatMap((line): WorkloadPod[] => {
+/** Parses the output of `workloadPodsQuery`. Unreadable lines are ignored. */
+export const workloadPodsIn = (output: string): WorkloadPod[] =>
+  output.split('\n').flatMap((line): WorkloadPod[] => {
     const [namespace = '', name = '', node = '', phase = '', ready, deleted, restart, kind = '', owner = '', hash, ...reasons] =
       line.split('\t');
     if (!isName(namespace) || !isName(name) || phase === 'Succeeded' || phase === 'Failed') return [];
@@ -55,7 +55,7 @@ export const workloadPodsIn = (answer: string): WorkloadPod[] =>
     ];
   });
 
-/** The workload whose replica a pod is, such as `StatefulSet shop/db`; undefined if nothing replaces it after an eviction. */
+/** The workload that a pod belongs to, such as `StatefulSet shop/db`; undefined if nothing replaces the pod after an eviction. */
 export const workloadOf = ({ namespace, owner, runsToCompletion }: WorkloadPod): string | undefined =>
   owner === undefined || runsToCompletion || owner.kind === 'DaemonSet' || owner.kind === 'Node'
     ? undefined
@@ -64,7 +64,7 @@ export const workloadOf = ({ namespace, owner, runsToCompletion }: WorkloadPod):
 /** Numbers of pods, by workload. */
 export type Replicas = Readonly<Record<string, number>>;
 
-function counted(pods: readonly WorkloadPod[]): Map<string, number> {
+function countByWorkload(pods: readonly WorkloadPod[]): Map<string, number> {
   const counts = new Map<string, number>();
   for (const workload of pods.flatMap((pod) => workloadOf(pod) ?? [])) counts.set(workload, (counts.get(workload) ?? 0) + 1);
   return counts;
@@ -72,11 +72,13 @@ function counted(pods: readonly WorkloadPod[]): Map<string, number> {
 
 /** How many Ready pods the workloads on a node have, on all nodes together. */
 export function readyReplicas(pods: readonly WorkloadPod[], node: string): Replicas {
-  const here = counted(pods.filter((pod) => pod.node === node));
-  return Object.fromEntries([...counted(pods.filter(({ isReady }) => isReady))].filter(([workload]) => here.has(workload)));
+  const here = countByWorkload(pods.filter((pod) => pod.node === node));
+  return Object.fromEntries(
+    [...countByWorkload(pods.filter(({ isReady }) => isReady))].filter(([workload]) => here.has(workload)),
+  );
 }
 
-/** The annotation of a Node with `readyReplicas` from before its drain. There a resumed run finds it, from any master. */
+/** The Node annotation that stores `readyReplicas` from before the drain, so that a resumed run can read it from any master. */
 export const evictedAnnotation = 'barque-evicted';
 
 const evicted = z.object({
@@ -86,7 +88,7 @@ const evicted = z.object({
   ready: z.record(z.string().regex(/^\w{1,63} [a-z0-9./-]{3,320}$/), z.int().min(0)),
 });
 
-/** An annotation that a skipped or abandoned run has left counts for a day. In ms. */
+/** An annotation left by a skipped or abandoned run expires after a day. In ms. */
 const validFor = 24 * 3_600_000;
 
 /** The arguments of kubectl for `evictedIn`. It prints `value=` without an annotation, also if there is no such node. */
@@ -95,25 +97,28 @@ export const evictedQuery = (node: string): readonly string[] => [
   ...['-o', `jsonpath=value={.items[*].metadata.annotations.${evictedAnnotation}}`],
 ];
 
-export function evictedIn(answer: string, now: number): Replicas {
-  const noted = evicted.safeParse(jsonIn(answer.replace(/^value=/, ''))).data;
-  return noted !== undefined && now - noted.at < validFor ? noted.ready : {};
+export function evictedIn(output: string, now: number): Replicas {
+  const stored = evicted.safeParse(jsonIn(output.replace(/^value=/, ''))).data;
+  return stored !== undefined && now - stored.at < validFor ? stored.ready : {};
 }
 
-/** The value of the annotation. An interrupted drain has lowered the numbers since it noted them, so the higher ones count. */
-export function evictedValue(noted: Replicas, found: Replicas, now: number): string {
-  const higher = Object.entries(found).map(([workload, count]) => [workload, Math.max(count, noted[workload] ?? 0)] as const);
+/**
+ * Builds the annotation's value. An interrupted drain has already lowered the counts, so the higher of the stored and current
+ * ones wins.
+ */
+export function evictedValue(stored: Replicas, current: Replicas, now: number): string {
+  const higher = Object.entries(current).map(([workload, count]) => [workload, Math.max(count, stored[workload] ?? 0)] as const);
   const value: z.infer<typeof evicted> = {
     schema: 'barque-evicted/v1',
     at: now,
-    ready: { ...noted, ...Object.fromEntries(higher) },
+    ready: { ...stored, ...Object.fromEntries(higher) },
   };
   return JSON.stringify(value);
 }
 
 const scalableKinds = ['Deployment', 'StatefulSet', 'ReplicaSet', 'ReplicationController'];
 
-/** The arguments of kubectl that print how many replicas each workload of Kubernetes' own kinds should have. */
+/** The arguments of kubectl that print the desired replicas of each workload of a built-in kind. */
 export const desiredReplicasQuery: readonly string[] = [
   ...['get', scalableKinds.map((kind) => `${kind.toLowerCase()}s`).join(','), '--all-namespaces', '-o'],
   'jsonpath={range .items[*]}{.kind} {.metadata.namespace}/{.metadata.name}={.spec.replicas}{"\\n"}{end}',
@@ -127,18 +132,18 @@ export interface Shortfall {
 }
 
 /**
- * The workloads that are less available than before. One that was scaled down or deleted since is not.
- * @param desired the answer to `desiredReplicasQuery`
+ * The workloads that are less available than before, except those scaled down or deleted since.
+ * @param desired the output of `desiredReplicasQuery`
  */
 export function shortfalls(before: Replicas, pods: readonly WorkloadPod[], desired: string): Shortfall[] {
-  const [existing, ready] = [counted(pods), counted(pods.filter(({ isReady }) => isReady))];
+  const [existing, ready] = [countByWorkload(pods), countByWorkload(pods.filter(({ isReady }) => isReady))];
   const scales = new Map([...desired.matchAll(/^(\S+ \S+)=(\d*)$/gm)].map(([, name = '', count]) => [name, Number(count || 1)]));
-  const most = (workload: string): number => {
+  const maxReplicas = (workload: string): number => {
     if (scalableKinds.some((kind) => workload.startsWith(`${kind} `))) return scales.get(workload) ?? 0;
     // the scale of a custom resource is not known
     return existing.has(workload) ? Infinity : 0;
   };
   return Object.entries(before)
-    .map(([workload, count]) => ({ workload, ready: ready.get(workload) ?? 0, wanted: Math.min(count, most(workload)) }))
-    .filter(({ ready: is, wanted }) => is < wanted);
+    .map(([workload, count]) => ({ workload, ready: ready.get(workload) ?? 0, wanted: Math.min(count, maxReplicas(workload)) }))
+    .filter(({ ready: readyCount, wanted }) => readyCount < wanted);
 }

@@ -16,7 +16,7 @@ export const clusterProblems = {
         },
         'Start the masters that are off, check barque-etcd, containerd and the kubelet there, and try again',
         'Barque does not deploy now, because the cluster may only be slow and a second kubeadm init could destroy its data',
-        'If a majority of the masters is lost for good, etcd has to be restored from a snapshot',
+        'If a majority of the masters is permanently lost, etcd has to be restored from a snapshot',
       ],
     }),
     zh: (p) => ({
@@ -181,7 +181,7 @@ export const clusterProblems = {
       what: 'The bundle has another version of etcd than the cluster',
       found: `etcd ${p.bundle} in the bundle, ${p.runs} in the cluster`,
       expected: 'the same version: an apply cannot upgrade etcd',
-      remedies: [`Make the bundle with etcd ${p.runs}, or use the bundle that the cluster was deployed with`],
+      remedies: [`Build the bundle with etcd ${p.runs}, or use the bundle that the cluster was deployed with`],
     }),
     zh: (p) => ({
       what: '离线包中的 etcd 版本与集群运行的不同',
@@ -194,7 +194,7 @@ export const clusterProblems = {
     retry: true,
     en: (p) => ({
       what: 'The state of the cluster has changed since the check, so nothing was done',
-      found: `${stateWords.en[p.is] ?? p.is}; when it was decided what to do: ${stateWords.en[p.was] ?? p.was}`,
+      found: `${stateWords.en[p.is] ?? p.is}; when the plan was made: ${stateWords.en[p.was] ?? p.was}`,
       expected: 'the same state as during the check',
       remedies: ['Find out whether somebody else is working on the cluster', 'Run the command again: it checks and asks again'],
     }),

@@ -5,8 +5,8 @@ import { unmetWords } from '../../problems/unmet.ts';
 import { kind, list } from '../../problems/define.ts';
 
 type Wanted = 'unstarted' | 'listed' | 'voter' | 'absent';
-const changes: Readonly<Record<Language, Readonly<Record<Wanted, string>>>> = {
-  en: { unstarted: 'added', listed: 'added', voter: 'given a vote', absent: 'removed' },
+const changeLabels: Readonly<Record<Language, Readonly<Record<Wanted, string>>>> = {
+  en: { unstarted: 'added', listed: 'added', voter: 'promoted to a voter', absent: 'removed' },
   zh: { unstarted: '加入', listed: '加入', voter: '转为投票成员', absent: '移除' },
 };
 
@@ -14,7 +14,7 @@ const defragment: Readonly<Record<Language, Sentence>> = {
   en: { cli: 'Defragment etcd: barque etcd defrag', window: 'Defragment etcd on the page “Overview”' },
   zh: { cli: '整理 etcd 碎片：barque etcd defrag', window: '在“概览”页面整理 etcd 碎片' },
 };
-const makeRoom: Readonly<Record<Language, string>> = {
+const freeSpace: Readonly<Record<Language, string>> = {
   en: 'If the data in use fills the quota, raise `etcd: { quota: … }` and apply, or delete what fills it (often events, or the objects of an operator)',
   zh: '如果实际使用的数据已接近配额，请调高 `etcd: { quota: … }` 并重新应用，或删除占用空间的对象（常见的是事件或某个 operator 创建的对象）',
 };
@@ -27,13 +27,13 @@ export const etcdProblems = {
       what: 'etcd is full and refuses writes; its data is intact',
       found: 'the alarm NOSPACE: a database has reached its quota',
       expected: 'no alarm',
-      remedies: [defragment.en, makeRoom.en],
+      remedies: [defragment.en, freeSpace.en],
     }),
     zh: () => ({
       what: 'etcd 已写满，拒绝写入；数据完好',
       found: 'NOSPACE 告警：数据库已达到配额',
       expected: '没有告警',
-      remedies: [defragment.zh, makeRoom.zh],
+      remedies: [defragment.zh, freeSpace.zh],
     }),
   }),
   'etcd.corrupt': kind<Record<string, never>>({
@@ -63,13 +63,13 @@ export const etcdProblems = {
       what: 'The database of etcd is close to its quota, at which it refuses writes',
       found: `${binarySizeText(p.size)} of ${binarySizeText(p.quota)}, with ${binarySizeText(p.inUse)} in use`,
       expected: 'less than 80 % of the quota',
-      remedies: [defragment.en, makeRoom.en],
+      remedies: [defragment.en, freeSpace.en],
     }),
     zh: (p) => ({
       what: 'etcd 数据库接近配额，达到配额后将拒绝写入',
       found: `${binarySizeText(p.size)}，配额 ${binarySizeText(p.quota)}，实际使用 ${binarySizeText(p.inUse)}`,
       expected: '低于配额的 80%',
-      remedies: [defragment.zh, makeRoom.zh],
+      remedies: [defragment.zh, freeSpace.zh],
     }),
   }),
   'etcd.still-full': kind<{ size: number; quota: number }>({
@@ -107,7 +107,7 @@ export const etcdProblems = {
     en: () => ({
       what: 'etcd cannot be defragmented while a member is unavailable',
       found: 'the member of this master is unreachable, has no quorum, or is still joining',
-      expected: 'all members serve, because each is blocked during its turn',
+      expected: 'all members serve, because each is blocked while it is defragmented',
       remedies: [
         'Bring the master back, or replace it',
         'If a defragmentation was interrupted, wait until the member has finished',
@@ -141,7 +141,7 @@ export const etcdProblems = {
       what: 'The API may not answer while etcd is defragmented; pods keep running',
       found: p.members === 1 ? 'one master' : `${p.members} masters`,
       expected: 'three masters or more, so that the others serve meanwhile',
-      remedies: ['Choose a time at which a pause of the API does no harm'],
+      remedies: ['Choose a time at which API downtime is acceptable'],
     }),
     zh: (p) => ({
       what: '整理 etcd 碎片期间 API 可能无应答；Pod 继续运行',
@@ -153,7 +153,7 @@ export const etcdProblems = {
   'etcd.member-unchanged': kind<{ member: string; wanted: Wanted; amiss: readonly string[]; seconds: number }>({
     retry: true,
     en: (p) => ({
-      what: `The etcd member ${p.member} could not be ${changes.en[p.wanted]}`,
+      what: `The etcd member ${p.member} could not be ${changeLabels.en[p.wanted]}`,
       found: `after ${p.seconds} s: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
       expected: 'every voting member answers, and no other member is joining, so that quorum is not at risk',
       remedies: [
@@ -162,7 +162,7 @@ export const etcdProblems = {
       ],
     }),
     zh: (p) => ({
-      what: `etcd 成员 ${p.member} 未能${changes.zh[p.wanted]}`,
+      what: `etcd 成员 ${p.member} 未能${changeLabels.zh[p.wanted]}`,
       found: `${p.seconds} 秒后：${list(
         p.amiss.map((one) => unmetWords(one, 'zh')),
         '、',

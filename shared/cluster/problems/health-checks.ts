@@ -2,8 +2,8 @@ import { unmetWords } from '../../problems/unmet.ts';
 import { kind, list } from '../../problems/define.ts';
 import { longerLimits } from '../../problems/slow-hosts.ts';
 
-/** Why VXLAN may carry nothing between nodes that reach each other. */
-const withVxlan = {
+/** Remedies for nodes that reach each other, but not over VXLAN. */
+const vxlanRemedies = {
   en: (port: number): string[] => [
     `A firewall or the hypervisor may drop VXLAN on UDP ${port}; VMware NSX does so on 8472. Allow it, or choose another port, such as 4790: \`network.plugin.port\``,
     'Checksum offload may corrupt VXLAN packets, above all with vmxnet3 NICs. Try this on each node, with the name of its VXLAN device: `ethtool -K flannel.1 tx-checksum-ip-generic off`',
@@ -16,16 +16,16 @@ const withVxlan = {
   ],
 };
 
-/** Problems found by the tests of a finished cluster. */
+/** Problems found by the health checks of a deployed cluster. */
 export const healthCheckProblems = {
   'proof.failed': kind<{ proof: string; amiss: readonly string[]; seconds: number; vxlanPort?: number }>({
     retry: true,
     en: (p) => ({
       what: `Verification failed: ${p.proof}`,
-      found: `after ${p.seconds} s still wrong: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
+      found: `after ${p.seconds} s still failing: ${list(p.amiss.map((one) => unmetWords(one, 'en')))}`,
       expected: 'no problems',
       remedies: [
-        ...(p.vxlanPort === undefined ? [] : withVxlan.en(p.vxlanPort)),
+        ...(p.vxlanPort === undefined ? [] : vxlanRemedies.en(p.vxlanPort)),
         {
           cli: 'Check the hosts named above (barque status)',
           window: 'Check the hosts named above on the page “Nodes”',
@@ -42,7 +42,7 @@ export const healthCheckProblems = {
       )}`,
       expected: '没有异常',
       remedies: [
-        ...(p.vxlanPort === undefined ? [] : withVxlan.zh(p.vxlanPort)),
+        ...(p.vxlanPort === undefined ? [] : vxlanRemedies.zh(p.vxlanPort)),
         { cli: '查看所列主机的状态（barque status）', window: '在“节点”页面查看所列主机' },
         { cli: '然后再次运行 barque verify；没有任何内容被撤销', window: '然后重试；已完成的步骤会保留' },
         longerLimits.zh,

@@ -1,13 +1,13 @@
 import { allUnreachableInWords } from './words.ts';
 import { kind, list } from '../../problems/define.ts';
 
-/** Why the nodes of a spec cannot become those of its cluster. */
+/** Why a cluster's nodes cannot be reconciled with the spec. */
 export const membershipProblems = {
   'cluster.row-removed': kind<{ node: string }>({
     retry: false,
     en: (p) => ({
       what: 'A node that is part of the cluster is missing from the spec',
-      found: `no row named ${p.node}`,
+      found: `no node named ${p.node}`,
       expected: 'every node of the cluster in the spec, in any order',
       remedies: [
         `Add ${p.node} to the spec again`,
@@ -146,7 +146,7 @@ export const membershipProblems = {
     en: (p) => ({
       what: 'etcd has a quorum, but too few masters are reachable to change the cluster safely',
       found: `no SSH connection: ${list(p.nodes)}`,
-      expected: 'a majority of the masters, so that a change by another operator cannot go unseen',
+      expected: 'a majority of the masters, so that a change by another operator cannot be missed',
       remedies: ['Restore SSH access to these masters, and try again'],
     }),
     zh: (p) => ({

@@ -1,6 +1,6 @@
 import { list } from '../../problems/define.ts';
 
-const absenceWords = {
+const unavailabilityLabels = {
   en: {
     unreached: 'unreachable',
     emptied: 'has no trace of the cluster',
@@ -19,7 +19,7 @@ const absenceWords = {
   },
 } satisfies Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>>;
 
-/** The states of a cluster in words; `meaningOf` (shared/cluster) decides which one applies. */
+/** The labels of cluster states; `meaningOf` (shared/cluster) decides which one applies. */
 export const stateWords: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
   en: {
     absent: 'no cluster yet',
@@ -57,7 +57,7 @@ export const stateWords: Readonly<Record<'en' | 'zh', Readonly<Record<string, st
   },
 };
 
-/** For problems that earlier releases stored, which lack the title of their operation. */
+/** Operation labels for problems stored by earlier releases, which do not include their operation's title. */
 export const operationWords: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
   en: {
     leave: 'remove nodes',
@@ -79,11 +79,11 @@ export const operationWords: Readonly<Record<'en' | 'zh', Readonly<Record<string
   },
 };
 
-/** `m1 unreached` in words: who is unreachable, and how. */
+/** Formats a node and the reason why it is unavailable, given as `m1 unreached`. */
 export function unreachableInWords(unreachable: string, language: 'en' | 'zh'): string {
-  const [host = '', how = ''] = unreachable.split(' ');
-  const words: Readonly<Record<string, string>> = absenceWords[language];
-  return `${host} ${words[how] ?? how}`;
+  const [host = '', reason = ''] = unreachable.split(' ');
+  const labels: Readonly<Record<string, string>> = unavailabilityLabels[language];
+  return `${host} ${labels[reason] ?? reason}`;
 }
 
 /** The same for several nodes. */
@@ -93,7 +93,7 @@ export const allUnreachableInWords = (unreachable: readonly string[], language: 
     language === 'en' ? ', ' : '、',
   );
 
-/** How many more masters may fail. */
+/** Formats how many more masters may fail. */
 export const toleranceWords = (masters: number, language: 'en' | 'zh'): string =>
   masters === 0
     ? { en: 'No further master may fail: the cluster could stop working.', zh: '不能再有 master 故障，否则集群可能停止工作。' }[
@@ -104,7 +104,7 @@ export const toleranceWords = (masters: number, language: 'en' | 'zh'): string =
         zh: `集群可承受 ${masters} 台 master 故障。`,
       }[language];
 
-const lacks: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
+const componentLabels: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
   en: {
     quorum: 'etcd quorum',
     endpoint: 'API endpoint',
@@ -123,9 +123,9 @@ const lacks: Readonly<Record<'en' | 'zh', Readonly<Record<string, string>>>> = {
   },
 };
 
-/** What the cluster would lack without a master. */
+/** Formats the components that the cluster would lose with a master. */
 export const lackWords = (parts: readonly string[], language: 'en' | 'zh'): string =>
   list(
-    parts.map((part) => lacks[language][part] ?? part),
+    parts.map((part) => componentLabels[language][part] ?? part),
     language === 'en' ? ', no ' : '、',
   );

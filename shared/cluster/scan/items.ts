@@ -2,13 +2,13 @@ import type { JsonObject } from '../../model/merge.ts';
 import { type HostLayout, manifestPath } from '../../model/host-layout.ts';
 import type { ScannedItem } from './scan.ts';
 
-/** What was read on a node. */
+/** The files and settings that were read on a node. */
 export interface Seen {
   readonly host: string;
   readonly master: boolean;
   /** Files and directories by their paths; undefined where there is none. */
   readonly files: ReadonlyMap<string, { readonly mode: number; readonly uid: number; readonly gid: number } | undefined>;
-  /** The flags of programs by their names; a program that does not run here has none. */
+  /** The flags of each component, by its name; absent for a component that does not run here. */
   readonly flags: ReadonlyMap<string, ReadonlyMap<string, string>>;
   readonly kubelet: JsonObject | undefined;
 }
@@ -17,77 +17,78 @@ type Result = Pick<ScannedItem, 'subject' | 'state' | 'found' | 'wanted'>;
 interface Item {
   readonly id: string;
   readonly on: 'masters' | 'nodes';
-  readonly look: (seen: Seen) => Result | undefined;
+  readonly check: (data: Seen) => Result | undefined;
 }
 
-const result = (subject: string, found: string | undefined, wanted: string, holds: boolean): Result => ({
+const result = (subject: string, found: string | undefined, wanted: string, passes: boolean): Result => ({
   subject,
-  state: holds ? 'recommended' : 'differs',
+  state: passes ? 'recommended' : 'differs',
   found: (found ?? '-').replace(/[^\x20-\x7e]/g, '').slice(0, 300),
   wanted,
 });
 
-/** A file that only these may read or write, and whose it is. Both numbers of the benchmark follow each other. */
-const file = (on: Item['on'], mode: string, owner: string, path: string, most = 0o600): Item[] => [
+/** The two benchmark items for a file: its maximum permissions, and its owner. `mode` and `owner` are their numbers. */
+const file = (on: Item['on'], mode: string, owner: string, path: string, maxMode = 0o600): Item[] => [
   {
     id: mode,
     on,
-    look: ({ files }) => {
+    check: ({ files }) => {
       const found = files.get(path);
       if (found === undefined) return undefined;
-      return result(`${path}: mode`, found.mode.toString(8), most.toString(8), (found.mode & ~most) === 0);
+      return result(`${path}: mode`, found.mode.toString(8), maxMode.toString(8), (found.mode & ~maxMode) === 0);
     },
   },
   {
     id: owner,
     on,
-    look: ({ files }) => {
+    check: ({ files }) => {
       const found = files.get(path);
       return found && result(`${path}: owner`, `${found.uid}:${found.gid}`, '0:0', found.uid === 0 && found.gid === 0);
     },
   },
 ];
 
-type Holds = (value: string | undefined) => boolean;
-const set: Holds = (value) => value !== undefined && value !== '';
-const unset: Holds = (value) => value === undefined;
+type Predicate = (value: string | undefined) => boolean;
+const isSet: Predicate = (value) => value !== undefined && value !== '';
+const isUnset: Predicate = (value) => value === undefined;
 const is =
-  (wanted: string): Holds =>
+  (wanted: string): Predicate =>
   (value) =>
     value === wanted;
 const isNot =
-  (wanted: string): Holds =>
+  (wanted: string): Predicate =>
   (value) =>
     value !== wanted;
 const atLeast =
-  (least: number): Holds =>
+  (minimum: number): Predicate =>
   (value) =>
-    Number(value) >= least;
+    Number(value) >= minimum;
 const has =
-  (word: string): Holds =>
+  (word: string): Predicate =>
   (value) =>
     value?.split(',').includes(word) === true;
 const hasNot =
-  (word: string): Holds =>
+  (word: string): Predicate =>
   (value) =>
     !has(word)(value);
 /** Go's names of ciphers without forward secrecy, or without authenticated encryption. */
-const weak = /^TLS_RSA_|_CBC_|_RC4_|3DES/;
-const strong: Holds = (value) => set(value) && value?.split(',').some((cipher) => weak.test(cipher)) === false;
+const weakCipher = /^TLS_RSA_|_CBC_|_RC4_|3DES/;
+const hasOnlyStrongCiphers: Predicate = (value) =>
+  isSet(value) && value?.split(',').some((cipher) => weakCipher.test(cipher)) === false;
 
-const flag = (id: string, program: string, name: string, wanted: string, holds: Holds): Item => ({
+const flag = (id: string, component: string, name: string, wanted: string, passes: Predicate): Item => ({
   id,
   on: 'masters',
-  look: ({ flags }) => {
-    const own = flags.get(program);
-    return own && result(`${program} --${name}`, own.get(name), wanted, holds(own.get(name)));
+  check: ({ flags }) => {
+    const own = flags.get(component);
+    return own && result(`${component} --${name}`, own.get(name), wanted, passes(own.get(name)));
   },
 });
 
-const kubelet = (id: string, setting: string, wanted: string, holds: Holds): Item => ({
+const kubelet = (id: string, setting: string, wanted: string, passes: Predicate): Item => ({
   id,
   on: 'nodes',
-  look: ({ kubelet: own }) => {
+  check: ({ kubelet: own }) => {
     if (own === undefined) return undefined;
     const value = setting.split('.').reduce<unknown>((inside, key) => (isRecord(inside) ? inside[key] : undefined), own);
     const found =
@@ -98,14 +99,14 @@ const kubelet = (id: string, setting: string, wanted: string, holds: Holds): Ite
           : typeof value === 'string'
             ? value
             : JSON.stringify(value);
-    return result(`kubelet ${setting}`, found, wanted, holds(found));
+    return result(`kubelet ${setting}`, found, wanted, passes(found));
   },
 });
 const isRecord = (value: unknown): value is Readonly<Record<string, unknown>> => typeof value === 'object' && value !== null;
 
 const [api, manager, scheduler] = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
-/** The files that are looked at, besides those that the spec places elsewhere. */
+/** The files to scan, besides those whose paths depend on the spec. */
 export const scannedFiles = (layout: HostLayout): string[] => [
   ...[api, manager, scheduler, 'etcd'].map((pod) => manifestPath(layout, pod)),
   ...[layout.adminConf, layout.schedulerConf, layout.controllerManagerConf, layout.kubeletConf],
@@ -113,14 +114,14 @@ export const scannedFiles = (layout: HostLayout): string[] => [
   ...[layout.kubeletDropIn, layout.kubeletConfig],
 ];
 
-/** Where a node has its files: those of its layout, etcd's data, and the configuration of the pod network. */
+/** The paths to scan on a node: its layout, etcd's data directory, and the CNI configuration. */
 export interface ScannedPlaces {
   readonly layout: HostLayout;
   readonly etcdData: string;
   readonly cni: string;
 }
 
-/** The items of the benchmark that can be told from files and settings. */
+/** The CIS benchmark items that can be checked from files and settings. */
 export const itemsOf = ({ layout, etcdData, cni }: ScannedPlaces): readonly Item[] => [
   ...file('masters', '1.1.1', '1.1.2', manifestPath(layout, api)),
   ...file('masters', '1.1.3', '1.1.4', manifestPath(layout, manager)),
@@ -133,10 +134,10 @@ export const itemsOf = ({ layout, etcdData, cni }: ScannedPlaces): readonly Item
   ...file('masters', '1.1.17', '1.1.18', layout.controllerManagerConf),
   ...file('masters', '1.1.20', '1.1.19', `${layout.kubernetesPki}/ca.crt`, 0o644),
   ...file('masters', '1.1.21', '1.1.19', `${layout.kubernetesPki}/ca.key`),
-  flag('1.2.1', api, 'authentication-config', 'set', set),
-  flag('1.2.2', api, 'token-auth-file', '-', unset),
-  flag('1.2.4', api, 'kubelet-client-certificate', 'set', set),
-  flag('1.2.5', api, 'kubelet-certificate-authority', 'set', set),
+  flag('1.2.1', api, 'authentication-config', 'set', isSet),
+  flag('1.2.2', api, 'token-auth-file', '-', isUnset),
+  flag('1.2.4', api, 'kubelet-client-certificate', 'set', isSet),
+  flag('1.2.5', api, 'kubelet-certificate-authority', 'set', isSet),
   flag('1.2.6', api, 'authorization-mode', 'not AlwaysAllow', hasNot('AlwaysAllow')),
   flag('1.2.7', api, 'authorization-mode', 'Node', has('Node')),
   flag('1.2.8', api, 'authorization-mode', 'RBAC', has('RBAC')),
@@ -145,51 +146,51 @@ export const itemsOf = ({ layout, etcdData, cni }: ScannedPlaces): readonly Item
   flag('1.2.13', api, 'disable-admission-plugins', 'not NamespaceLifecycle', hasNot('NamespaceLifecycle')),
   flag('1.2.14', api, 'enable-admission-plugins', 'NodeRestriction', has('NodeRestriction')),
   flag('1.2.15', api, 'profiling', 'false', is('false')),
-  flag('1.2.16', api, 'audit-log-path', 'set', set),
+  flag('1.2.16', api, 'audit-log-path', 'set', isSet),
   flag('1.2.17', api, 'audit-log-maxage', '30', atLeast(30)),
   flag('1.2.18', api, 'audit-log-maxbackup', '10', atLeast(10)),
   flag('1.2.19', api, 'audit-log-maxsize', '100', atLeast(100)),
   flag('1.2.21', api, 'service-account-lookup', 'not false', isNot('false')),
-  flag('1.2.22', api, 'service-account-key-file', 'set', set),
-  flag('1.2.23', api, 'etcd-certfile', 'set', set),
-  flag('1.2.24', api, 'tls-cert-file', 'set', set),
-  flag('1.2.25', api, 'client-ca-file', 'set', set),
-  flag('1.2.26', api, 'etcd-cafile', 'set', set),
-  flag('1.2.27', api, 'encryption-provider-config', 'set', set),
-  flag('1.2.29', api, 'tls-cipher-suites', 'ECDHE, GCM or ChaCha20', strong),
+  flag('1.2.22', api, 'service-account-key-file', 'set', isSet),
+  flag('1.2.23', api, 'etcd-certfile', 'set', isSet),
+  flag('1.2.24', api, 'tls-cert-file', 'set', isSet),
+  flag('1.2.25', api, 'client-ca-file', 'set', isSet),
+  flag('1.2.26', api, 'etcd-cafile', 'set', isSet),
+  flag('1.2.27', api, 'encryption-provider-config', 'set', isSet),
+  flag('1.2.29', api, 'tls-cipher-suites', 'ECDHE, GCM or ChaCha20', hasOnlyStrongCiphers),
   flag('1.3.2', manager, 'profiling', 'false', is('false')),
   flag('1.3.3', manager, 'use-service-account-credentials', 'true', is('true')),
-  flag('1.3.4', manager, 'service-account-private-key-file', 'set', set),
-  flag('1.3.5', manager, 'root-ca-file', 'set', set),
+  flag('1.3.4', manager, 'service-account-private-key-file', 'set', isSet),
+  flag('1.3.5', manager, 'root-ca-file', 'set', isSet),
   flag('1.3.7', manager, 'bind-address', '127.0.0.1', is('127.0.0.1')),
   flag('1.4.1', scheduler, 'profiling', 'false', is('false')),
   flag('1.4.2', scheduler, 'bind-address', '127.0.0.1', is('127.0.0.1')),
-  flag('2.1', 'etcd', 'cert-file', 'set', set),
+  flag('2.1', 'etcd', 'cert-file', 'set', isSet),
   flag('2.2', 'etcd', 'client-cert-auth', 'true', is('true')),
   flag('2.3', 'etcd', 'auto-tls', 'not true', isNot('true')),
-  flag('2.4', 'etcd', 'peer-cert-file', 'set', set),
+  flag('2.4', 'etcd', 'peer-cert-file', 'set', isSet),
   flag('2.5', 'etcd', 'peer-client-cert-auth', 'true', is('true')),
   flag('2.6', 'etcd', 'peer-auto-tls', 'not true', isNot('true')),
-  flag('3.2.1', api, 'audit-policy-file', 'set', set),
+  flag('3.2.1', api, 'audit-policy-file', 'set', isSet),
   ...file('nodes', '4.1.1', '4.1.2', layout.kubeletDropIn),
   ...file('nodes', '4.1.5', '4.1.6', layout.kubeletConf),
   ...file('nodes', '4.1.7', '4.1.8', `${layout.kubernetesPki}/ca.crt`, 0o644),
   ...file('nodes', '4.1.9', '4.1.10', layout.kubeletConfig),
   kubelet('4.2.1', 'authentication.anonymous.enabled', 'false', is('false')),
   kubelet('4.2.2', 'authorization.mode', 'Webhook', is('Webhook')),
-  kubelet('4.2.3', 'authentication.x509.clientCAFile', 'set', set),
+  kubelet('4.2.3', 'authentication.x509.clientCAFile', 'set', isSet),
   kubelet('4.2.4', 'readOnlyPort', '0', (value) => value === undefined || value === '0'),
   kubelet('4.2.5', 'streamingConnectionIdleTimeout', 'not 0', isNot('0')),
   kubelet('4.2.6', 'makeIPTablesUtilChains', 'not false', isNot('false')),
   kubelet('4.2.10', 'rotateCertificates', 'true', is('true')),
-  kubelet('4.2.12', 'tlsCipherSuites', 'ECDHE, GCM or ChaCha20', strong),
+  kubelet('4.2.12', 'tlsCipherSuites', 'ECDHE, GCM or ChaCha20', hasOnlyStrongCiphers),
 ];
 
-/** Every item of a node, in the benchmark's order. What its files do not tell is left out. */
-export const evaluated = (seen: Seen, places: ScannedPlaces): ScannedItem[] =>
+/** Evaluates every item for a node, in the benchmark's order. Omits items for which there is no data. */
+export const evaluated = (data: Seen, places: ScannedPlaces): ScannedItem[] =>
   itemsOf(places)
-    .filter(({ on }) => on === 'nodes' || seen.master)
-    .flatMap(({ id, look }) => {
-      const found = look(seen);
-      return found === undefined ? [] : [{ host: seen.host, id, ...found }];
+    .filter(({ on }) => on === 'nodes' || data.master)
+    .flatMap(({ id, check }) => {
+      const found = check(data);
+      return found === undefined ? [] : [{ host: data.host, id, ...found }];
     });

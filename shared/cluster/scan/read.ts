@@ -7,13 +7,13 @@ const pod = z.looseObject({
   spec: z.looseObject({ containers: z.array(z.looseObject({ command: z.array(z.string()).default([]) })).min(1) }),
 });
 
-/** The flags that a static pod's program is started with; undefined if the text is no pod. */
+/** Parses the command-line flags in a static pod manifest; undefined if the text is not a pod. */
 export function flagsOf(manifest: string): ReadonlyMap<string, string> | undefined {
-  const [container] = pod.safeParse(parsed(manifest)).data?.spec.containers ?? [];
+  const [container] = pod.safeParse(parseYaml(manifest)).data?.spec.containers ?? [];
   if (container === undefined) return undefined;
   return new Map(
-    container.command.slice(1).flatMap((word) => {
-      const [, name, value = 'true'] = /^--([a-z0-9-]+)(?:=(.*))?$/s.exec(word) ?? [];
+    container.command.slice(1).flatMap((argument) => {
+      const [, name, value = 'true'] = /^--([a-z0-9-]+)(?:=(.*))?$/s.exec(argument) ?? [];
       return name === undefined ? [] : [[name, value] as const];
     }),
   );
@@ -28,13 +28,13 @@ export const flagsInEnvironment = (text: string): ReadonlyMap<string, string> =>
     }),
   );
 
-/** A KubeletConfiguration; undefined if the text is none. */
+/** Parses a KubeletConfiguration; undefined if the text is not one. */
 export function kubeletConfigurationOf(text: string): JsonObject | undefined {
-  const { data } = json.safeParse(parsed(text));
+  const { data } = json.safeParse(parseYaml(text));
   return data !== undefined && isObject(data) && data['kind'] === 'KubeletConfiguration' ? data : undefined;
 }
 
-function parsed(text: string): unknown {
+function parseYaml(text: string): unknown {
   try {
     return load(text);
   } catch {

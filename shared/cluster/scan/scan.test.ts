@@ -9,8 +9,8 @@ import { evaluated, type Seen } from './items.ts';
 import { flagsInEnvironment, flagsOf, kubeletConfigurationOf } from './read.ts';
 import { differing, reasons } from './scan.ts';
 
-/** A master as kubeadm makes it, with these flags of its API server. */
-function seenWith(flags: Readonly<Record<string, string>>, mode = 0o600): Seen {
+/** A master as kubeadm configures it, with these API server flags. */
+function masterWith(flags: Readonly<Record<string, string>>, mode = 0o600): Seen {
   const command = [
     'kube-apiserver',
     '--authorization-mode=Node,RBAC',
@@ -30,23 +30,25 @@ function seenWith(flags: Readonly<Record<string, string>>, mode = 0o600): Seen {
   };
 }
 const places = { layout: barqueLayout, etcdData: '/var/lib/etcd', cni: '/etc/cni/net.d/10-flannel.conflist' };
-const statesOf = (seen: Seen) => new Map(evaluated(seen, places).map(({ id, state }) => [id, state]));
+const statesOf = (data: Seen) => new Map(evaluated(data, places).map(({ id, state }) => [id, state]));
 
-describe('a scan', () => {
-  test('says of each item how it is on the node, and nothing of what it did not see', () => {
-    const states = statesOf(seenWith({}));
+describe('the CIS scan', () => {
+  test('evaluates each item on a node, and omits items without data', () => {
+    const states = statesOf(masterWith({}));
     expect(states.get('1.1.13')).toBe('recommended');
     expect(states.get('1.2.7')).toBe('recommended');
     expect(states.get('1.2.15')).toBe('differs');
     expect([states.get('2.2'), states.get('4.2.1')]).toEqual(['recommended', 'recommended']);
-    expect(states.has('1.3.2'), 'a program that does not run here').toBe(false);
-    expect(statesOf(seenWith({}, 0o640)).get('1.1.13')).toBe('differs');
+    expect(states.has('1.3.2'), 'a component that does not run here').toBe(false);
+    expect(statesOf(masterWith({}, 0o640)).get('1.1.13')).toBe('differs');
   });
 
-  test('finds less to say of a hardened cluster', () => {
+  test('reports fewer deviations on a hardened cluster', () => {
     const differs = (level: 'standard' | 'strict') => {
       const flags = hardeningOf(level)?.apiServer({ minor: 34, namespaces: [] }) ?? {};
-      return [...statesOf(seenWith(flags))].flatMap(([id, state]) => (state === 'differs' && id.startsWith('1.2.') ? [id] : []));
+      return [...statesOf(masterWith(flags))].flatMap(([id, state]) =>
+        state === 'differs' && id.startsWith('1.2.') ? [id] : [],
+      );
     };
     const [standard, strict] = [differs('standard'), differs('strict')];
     expect(standard).not.toContain('1.2.15');
@@ -55,8 +57,8 @@ describe('a scan', () => {
     for (const id of ['1.2.1', '1.2.5', '1.2.16', '1.2.17', '1.2.18', '1.2.19', '1.2.27']) expect(strict).not.toContain(id);
   });
 
-  test('names what differs once, with its nodes, in the benchmark’s order', () => {
-    const items = evaluated(seenWith({}), places);
+  test('lists each deviation once, with its nodes, in the benchmark’s order', () => {
+    const items = evaluated(masterWith({}), places);
     const found = differing([...items, ...items.map((item) => ({ ...item, host: 'm2' }))]);
     expect(found.every(({ hosts }) => hosts.join() === 'm1,m2')).toBe(true);
     const ids = found.map(({ id }) => id);
@@ -64,7 +66,7 @@ describe('a scan', () => {
     expect(Object.keys(reasons).length).toBeGreaterThan(5);
   });
 
-  test('takes no other text for a manifest or a configuration', () => {
+  test('rejects text that is not a pod manifest or a KubeletConfiguration', () => {
     for (const text of ['', 'null', '- a', '{', 'kind: Pod', 'spec: {containers: []}']) {
       expect(flagsOf(text)).toBeUndefined();
       expect(kubeletConfigurationOf(text)).toBeUndefined();

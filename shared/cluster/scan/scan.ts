@@ -4,7 +4,7 @@ import type { Words } from '../../plan/step-kind.ts';
 
 const text = z.string().max(300);
 
-/** How an item was found: as the benchmark recommends, otherwise, or not to be told from this node. */
+/** The result of one benchmark item on one node: as recommended, different, or unknown. */
 export const scannedItem = z.strictObject({
   host: text,
   /** The item's number in the CIS Kubernetes Benchmark. */
@@ -17,22 +17,22 @@ export const scannedItem = z.strictObject({
 });
 export type ScannedItem = z.infer<typeof scannedItem>;
 
-/** A TLS listener as it answers. */
+/** The result of probing a TLS listener. */
 export const scannedListener = z.strictObject({
   host: text,
   component: text,
   port: z.int().min(1).max(65_535),
-  /** The best that it agrees to, such as TLSv1.3; absent if it was not reached. */
+  /** The highest protocol version that it negotiates, such as TLSv1.3; absent if it was unreachable. */
   protocol: text.optional(),
   cipher: text.optional(),
   /** The signer of its certificate. */
   issuer: text.optional(),
-  /** What it accepts besides and should not: protocols before TLS 1.2, ciphers without forward secrecy. */
+  /** The weak options that it also accepts: protocols before TLS 1.2, and ciphers without forward secrecy. */
   old: z.array(text).max(10),
 });
 export type ScannedListener = z.infer<typeof scannedListener>;
 
-/** Whose items these are: with another edition the numbers mean something else. */
+/** The benchmark's edition. Item numbers differ between editions. */
 export const benchmark = 'CIS Kubernetes Benchmark 1.12';
 
 /** `scan.json` in the workspace: the latest scan. */
@@ -45,35 +45,35 @@ export const scan = z.strictObject({
 });
 export type Scan = z.infer<typeof scan>;
 
-/** Items of several nodes that were found alike. */
+/** An item with the same result on several nodes. */
 export interface Finding extends Omit<ScannedItem, 'host'> {
   readonly hosts: readonly string[];
 }
 
-/** What differs, each once with its nodes, in the benchmark's order. */
+/** Lists each deviation once, with its nodes, in the benchmark's order. */
 export function differing(items: readonly ScannedItem[]): Finding[] {
-  const alike = new Map<string, Finding & { readonly hosts: string[] }>();
+  const groups = new Map<string, Finding & { readonly hosts: string[] }>();
   for (const { host, ...item } of items) {
     if (item.state !== 'differs') continue;
     const key = JSON.stringify(item);
-    const known = alike.get(key);
+    const known = groups.get(key);
     if (known) known.hosts.push(host);
-    else alike.set(key, { ...item, hosts: [host] });
+    else groups.set(key, { ...item, hosts: [host] });
   }
   const numbers = ({ id }: Finding) => id.split('.').map(Number);
-  return [...alike.values()].sort((a, b) => {
+  return [...groups.values()].sort((a, b) => {
     const [one, other] = [numbers(a), numbers(b)];
     return one.map((n, at) => n - (other[at] ?? 0)).find((difference) => difference !== 0) ?? 0;
   });
 }
 
-/** What an item wants, in a language: a value, `set`, `not` and a value, or values with `or`. */
+/** Translates an item's expected value: a literal, `set`, `not VALUE`, or alternatives with `or`. */
 export const wantedWords = (wanted: string, language: Language): string =>
   language === 'en' ? wanted : wanted.replace(/^set$/, '应设置').replace(/^not /, '不应为 ').replace(' or ', ' 或 ');
 
-/** Why a cluster of Barque differs on purpose, by the number of the item. */
+/** Why Barque deviates from the benchmark on purpose, by item number. */
 export const reasons: Readonly<Record<string, Words>> = {
-  '1.1.12': { en: 'etcd runs as root, as kubeadm has it.', zh: 'etcd 以 root 运行，与 kubeadm 相同。' },
+  '1.1.12': { en: 'etcd runs as root, as it does with kubeadm.', zh: 'etcd 以 root 运行，与 kubeadm 相同。' },
   '1.2.1': {
     en: 'Load balancers ask for the health of an API server without a login. With strict hardening nothing else is answered.',
     zh: '负载均衡器在不登录的情况下检查 API server 的健康状态。采用严格加固后，仅应答此类请求。',
@@ -86,7 +86,7 @@ export const reasons: Readonly<Record<string, Words>> = {
   '1.2.27': { en: 'Strict hardening encrypts Secrets in etcd.', zh: '严格加固会加密 etcd 中的 Secret。' },
   '1.1.9': { en: 'The pod network writes this file. It holds no secret.', zh: '该文件由 Pod 网络写入，不含机密。' },
   '4.1.1': {
-    en: 'systemd warns of units that not everybody can read. There is no secret in it.',
+    en: 'systemd warns about unit files that are not world-readable. This one holds no secret.',
     zh: '若单元文件并非人人可读，systemd 会发出警告。文件中没有机密。',
   },
   '4.1.9': { en: 'kubeadm writes this file. It holds no secret.', zh: '该文件由 kubeadm 写入，不含机密。' },

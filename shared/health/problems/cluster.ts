@@ -2,7 +2,7 @@ import { lackWords, stateWords } from '../../cluster/problems/words.ts';
 import { list } from '../../problems/define.ts';
 import { finding, repair } from './define.ts';
 
-const stateCures = {
+const stateRemedies = {
   en: {
     'shut-down': { cli: 'Switch the hosts on, and run `barque start`', window: 'Switch the hosts on, and start the cluster' },
     'locked-out': { cli: 'Run `barque certs renew`', window: 'Renew the certificates on the page “Certificates”' },
@@ -19,12 +19,12 @@ const stateCures = {
   },
 } as const;
 
-const damages = {
+const damageLabels = {
   en: {
     missing: 'Its data directory has no member data.',
     damaged: 'Its log says that it cannot read its data.',
     removed: 'It was removed from the member list.',
-    diverged: 'It runs as another cluster than the majority.',
+    diverged: 'It runs as a separate cluster from the other members.',
     learner: 'It is a learner that was never promoted.',
   },
   zh: {
@@ -35,22 +35,22 @@ const damages = {
     learner: '它仍是 learner，尚未被提升。',
   },
 } as const;
-export type EtcdDamage = keyof typeof damages.en;
+export type EtcdDamage = keyof typeof damageLabels.en;
 
 /** Findings of the health check about the control plane, the add-ons and the cluster as a whole. */
 export const clusterHealthProblems = {
-  'health.cluster-state': finding<{ state: keyof typeof stateCures.en }>(
+  'health.cluster-state': finding<{ state: keyof typeof stateRemedies.en }>(
     (p) => [
       'The cluster is not in its normal state',
       stateWords.en[p.state] ?? p.state,
       p.state === 'upgrade-paused' ? 'Its components run different versions.' : 'It does not serve as one cluster.',
-      stateCures.en[p.state],
+      stateRemedies.en[p.state],
     ],
     (p) => [
       '集群不处于正常状态',
       stateWords.zh[p.state] ?? p.state,
       p.state === 'upgrade-paused' ? '各组件的版本不一致。' : '它无法作为一个整体提供服务。',
-      stateCures.zh[p.state],
+      stateRemedies.zh[p.state],
     ],
   ),
   'health.api-down': finding(
@@ -126,18 +126,18 @@ export const clusterHealthProblems = {
   'health.etcd-member-damaged': finding<{ how: EtcdDamage; quorum: 'kept' | 'lost' }>(
     (p) => [
       'The etcd member has no usable data or vote',
-      damages.en[p.how],
+      damageLabels.en[p.how],
       'It cannot be relied on for the quorum, and a restart does not help.',
       ...(p.quorum === 'kept'
         ? [repair.en]
         : [
             'Bring all other members back; a repair can then rebuild this one',
-            'If the quorum is lost for good, restore a backup',
+            'If the quorum is permanently lost, restore a backup',
           ]),
     ],
     (p) => [
       'etcd 成员没有可用的数据或投票权',
-      damages.zh[p.how],
+      damageLabels.zh[p.how],
       '不能依靠它维持多数，重启也无济于事。',
       ...(p.quorum === 'kept'
         ? [repair.zh]
@@ -146,7 +146,7 @@ export const clusterHealthProblems = {
   ),
   'health.etcd-stranger': finding<{ member: string; id: string }>(
     (p) => [
-      'etcd has a member that is no master of this cluster',
+      'etcd has a member that is not a master of this cluster',
       `${p.member} (${p.id})`,
       'A voter raises the size of the quorum, and a learner keeps masters from joining.',
       `If it no longer exists, remove it: \`etcdctl member remove ${p.id}\``,

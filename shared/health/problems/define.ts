@@ -1,15 +1,21 @@
 import type { Sentence } from '../../model/sentence.ts';
 import { kind, type ProblemKind, type ProblemParams, type ProblemWords } from '../../problems/define.ts';
 
-/** A finding of the health check: its cause as a title, what was observed, the consequence, and the cures. */
-type FindingWords = readonly [cause: string, observed: string, consequence: string, ...cures: Sentence[]];
+/** A finding of the health check: its cause as a title, what was observed, the consequence, and the remedies. */
+type FindingTexts = readonly [cause: string, observed: string, consequence: string, ...remedies: Sentence[]];
 
-const wordsOf = ([what, found, expected, ...remedies]: FindingWords): ProblemWords => ({ what, found, expected, remedies });
+const toProblemTexts = ([what, found, expected, ...remedies]: FindingTexts): ProblemWords => ({
+  what,
+  found,
+  expected,
+  remedies,
+});
 
 export const finding = <P extends ProblemParams = Record<string, never>>(
-  en: (params: P) => FindingWords,
-  zh: (params: P) => FindingWords,
-): ProblemKind<P> => kind<P>({ retry: false, isNotice: true, en: (p) => wordsOf(en(p)), zh: (p) => wordsOf(zh(p)) });
+  en: (params: P) => FindingTexts,
+  zh: (params: P) => FindingTexts,
+): ProblemKind<P> =>
+  kind<P>({ retry: false, isNotice: true, en: (p) => toProblemTexts(en(p)), zh: (p) => toProblemTexts(zh(p)) });
 
 export const repair = {
   en: { cli: 'Run `barque repair`', window: 'Choose “Repair” on the page “Overview”' },

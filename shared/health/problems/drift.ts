@@ -1,16 +1,16 @@
 import { kind, list } from '../../problems/define.ts';
 import { discard, finding, repair } from './define.ts';
 
-const how = {
+const lossLabels = {
   en: { missing: 'missing', empty: 'empty', invalid: 'not a certificate' },
   zh: { missing: '缺失', empty: '为空', invalid: '不是有效的证书' },
 } as const;
 
 /** Differences between a node and what Barque and kubeadm put there, and why a repair stops. */
 export const driftProblems = {
-  'drift.file-lost': finding<{ path: string; how: keyof typeof how.en; user: string }>(
+  'drift.file-lost': finding<{ path: string; how: keyof typeof lossLabels.en; user: string }>(
     (p) => [
-      `A file is ${how.en[p.how]}`,
+      `A file is ${lossLabels.en[p.how]}`,
       p.path,
       p.user === ''
         ? 'Nothing stops now, but later operations or the next boot may need it.'
@@ -18,7 +18,7 @@ export const driftProblems = {
       repair.en,
     ],
     (p) => [
-      `文件${how.zh[p.how]}`,
+      `文件${lossLabels.zh[p.how]}`,
       p.path,
       p.user === '' ? '目前没有组件因此停止，但后续操作或下次开机可能需要该文件。' : `缺少该文件，${p.user} 无法启动。`,
       repair.zh,
@@ -213,7 +213,7 @@ export const driftProblems = {
       what: 'The cluster is not healthy',
       found: p.count === 1 ? '1 finding' : `${p.count} findings`,
       expected: 'a cluster that works, survives the loss of a master, and whose hosts come back from a reboot',
-      remedies: ['Each finding names its cure'],
+      remedies: ['Each finding names its remedy'],
     }),
     zh: (p) => ({
       what: '集群不健康',
@@ -231,5 +231,5 @@ function unitConsequence(unit: string, language: 'en' | 'zh'): string {
       en: 'The node is NotReady: no pod starts or restarts there, and its pods are evicted after five minutes.',
       zh: '节点处于 NotReady：Pod 无法在其上启动或重启，五分钟后会被驱逐。',
     }[language];
-  return { en: 'The cluster does without this service on this host.', zh: '集群在此主机上缺少该服务。' }[language];
+  return { en: 'This service is unavailable on this host.', zh: '集群在此主机上缺少该服务。' }[language];
 }

@@ -15,7 +15,7 @@ export const hostHealthProblems = {
           ]
         : [
             'The host is unreachable',
-            'It does not answer over SSH, and its node is not seen to be Ready.',
+            'It does not answer over SSH, and its node is not known to be Ready.',
             'The cluster runs without it.',
             'Check its power and network',
             replace.en,
@@ -60,7 +60,7 @@ export const hostHealthProblems = {
       'The host has no trace of the cluster',
       'Its disk was replaced, or its system was reinstalled.',
       'It is no longer a working node.',
-      'If a disk is only not mounted, mount it',
+      'If a disk is just unmounted, mount it',
       { cli: 'Otherwise run `barque node replace`', window: 'Otherwise replace it on the page “Nodes”' },
     ],
     () => [
@@ -85,7 +85,7 @@ export const hostHealthProblems = {
       p.where === 'now' ? 'The host was renamed' : 'The host will have another name after a reboot',
       `${p.where === 'now' ? 'Its name is' : '/etc/hostname says'} ${p.found}; its node is ${p.expected}.`,
       'When the kubelet next starts, it has no credentials for that name, and the node becomes NotReady.',
-      `Give it its name back: \`hostnamectl set-hostname ${p.expected}\``,
+      `Restore its name: \`hostnamectl set-hostname ${p.expected}\``,
       discard.en,
     ],
     (p) => [
@@ -271,7 +271,7 @@ export const hostHealthProblems = {
     (p) => [
       `${p.unit} keeps failing`,
       'systemd restarts it, and it exits again.',
-      'The cluster does without this service on this host.',
+      'This service is unavailable on this host.',
       `Read its log: \`journalctl -u ${p.unit}\``,
     ],
     (p) => [

@@ -2,7 +2,7 @@ import type { Language } from '../../model/language.ts';
 import { causesOf } from '../../problems/cause-of.ts';
 import { explain, type Problem } from '../../problems/problem.ts';
 
-/** The three questions of health, and the words of their answers. */
+/** Labels for the three health questions and their answers. */
 export const healthWords = {
   en: {
     works: 'Does the cluster work?',
@@ -22,12 +22,12 @@ export const healthWords = {
   },
 } as const;
 
-/** A finding for a program or a document. */
+/** A finding as plain text, for JSON output and documents. */
 export function findingText(problem: Problem, language: Language): { cause: string; consequence: string; cure: string[] } {
   const { what, found, expected, remedies } = explain(problem, language);
   const [known] = causesOf(problem);
   const causes = [what, found, ...(known ? [known.cause.words[language](...known.named).what] : [])];
-  // the problems of etcd say in `found` what follows
+  // etcd's problems state their consequence in `found`
   const consequence = problem.code.startsWith('etcd.') ? found : expected;
   return {
     cause: causes.map((one) => one.replace(/[.。]$/, '')).join(language === 'zh' ? '；' : '; '),
