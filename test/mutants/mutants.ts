@@ -48,7 +48,7 @@ const lease: readonly Mutant[] = [
   {
     name: 'cluster-not-observed-again-under-lease',
     file: 'electron/engine/operations/execute-plan.ts',
-    text: '      await deployment.confirm(again);\n',
+    text: '      await deployment.confirm(latest);\n',
     instead: '',
     killers: ['electron/engine/simulator/existing-cluster.test.ts'],
   },
@@ -208,14 +208,14 @@ const ordering: readonly Mutant[] = [
   {
     name: 'step-skipped-after-dependency-changed',
     file: 'electron/engine/operations/execute-plan.ts',
-    text: 'const disturbed = step.needs.some((need) => touched.has(need));',
-    instead: 'const disturbed = false;',
+    text: 'const dependencyChanged = step.needs.some((need) => touched.has(need));',
+    instead: 'const dependencyChanged = false;',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
   {
     name: 'satisfied-step-performed',
     file: 'electron/engine/operations/execute-plan.ts',
-    text: "    if (!disturbed && !again && isSatisfied(diffs, step)) return 'satisfied';\n",
+    text: "    if (!dependencyChanged && !isForced && isSatisfied(diffs, step)) return 'satisfied';\n",
     instead: '',
     killers: ['electron/engine/operations/execute-plan.test.ts'],
   },
@@ -282,7 +282,7 @@ const safetyChecks: readonly Mutant[] = [
   {
     name: 'unreachable-hosts-not-reported',
     file: 'electron/engine/operations/apply/plan.ts',
-    text: '  throwAll(unreachableFrom(fleet, scope));\n',
+    text: '  throwAll(blockingUnreachable(fleet, scope));\n',
     instead: '',
     killers: ['electron/engine/operations/deployment.test.ts'],
   },

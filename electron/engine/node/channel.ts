@@ -14,7 +14,7 @@ export interface HelperDirectories {
 }
 
 const GREETING = /^barque-node 1 (\d+)$/;
-/** The time limit for the helper to start, in seconds; it only has to read 20 kB. */
+/** The time limit for the helper to start, in seconds; it only has to read about 53 kB. */
 const GREETING_SECONDS = 30;
 
 /** One helper process on a host. It handles one exchange at a time, and cannot be used any more after an error. */

@@ -18,7 +18,7 @@ const masters = ['master-1', 'master-2', 'master-3'];
 let practice: Practice;
 afterEach(() => practice.close());
 
-async function deployed(topology: ClusterSpec['etcd']['topology'] = 'external'): Promise<ClusterSpec> {
+async function setUpCluster(topology: ClusterSpec['etcd']['topology'] = 'external'): Promise<ClusterSpec> {
   const saved = await savedCluster(3, 1, { topology });
   practice = saved.practice;
   const { spec } = saved;
@@ -27,8 +27,8 @@ async function deployed(topology: ClusterSpec['etcd']['topology'] = 'external'):
 }
 
 describe('a backup', () => {
-  test('is taken from a member that is not the leader, stored encrypted, and leaves nothing on the host', async () => {
-    const spec = await deployed();
+  test('is taken from an etcd follower, stored encrypted, and leaves nothing on the host', async () => {
+    const spec = await setUpCluster();
     const { workspace } = practice;
     const fleet = await practice.reach(spec);
     const { etcd } = await statusOf(workspace, spec, fleet, new AbortController().signal);
@@ -40,8 +40,8 @@ describe('a backup', () => {
       outcome: 'success',
       problems: [],
     });
-    const [made] = await listBackups(workspace);
-    expect(made).toMatchObject({ name, cluster: workspace.cluster.uid, host: hosts[0] });
+    const [backup] = await listBackups(workspace);
+    expect(backup).toMatchObject({ name, cluster: workspace.cluster.uid, host: hosts[0] });
     expect(masters).toContain(leader);
     expect(hosts).not.toContain(leader);
     const folder = join(workspace.dir, 'backups', name);
@@ -53,35 +53,38 @@ describe('a backup', () => {
     for (const master of masters) expect((await practice.run(master, 'ls', layout.snapshots)).output).toBe('');
   });
 
-  test.each(['external', 'stacked'] as const)('is restored and served beside a cluster with %s etcd', async (topology) => {
-    const spec = await deployed(topology);
-    const done: string[] = [];
-    const observer = (event: RunEvent) => {
-      if (event.type === 'step-finished' && event.outcome === 'changed') done.push(event.step.replace(/\/.*/, ''));
-    };
-    expect(await practice.operate({ operation: 'back-up', name }, { spec, observer })).toMatchObject({ outcome: 'success' });
-    expect(done).toEqual(['take-snapshot', 'prove-snapshot', 'keep-backup']);
-  });
+  test.each(['external', 'stacked'] as const)(
+    'is verified by a test restore next to the running cluster: %s etcd',
+    async (topology) => {
+      const spec = await setUpCluster(topology);
+      const changedSteps: string[] = [];
+      const observer = (event: RunEvent) => {
+        if (event.type === 'step-finished' && event.outcome === 'changed') changedSteps.push(event.step.replace(/\/.*/, ''));
+      };
+      expect(await practice.operate({ operation: 'back-up', name }, { spec, observer })).toMatchObject({ outcome: 'success' });
+      expect(changedSteps).toEqual(['take-snapshot', 'prove-snapshot', 'keep-backup']);
+    },
+  );
 });
 
-test('a backup is made before anything irreversible, unless there is a recent one', async () => {
-  await deployed();
-  const first: (string | undefined)[] = [];
-  const decided = ({ plan }: Deployment) => void first.push(plan.steps[0]?.title);
-  const leaving: OperationRequest = { operation: 'leave', nodes: ['worker-1'] };
+test('takes a backup before an irreversible step, unless a recent one exists', async () => {
+  await setUpCluster();
+  const firstSteps: (string | undefined)[] = [];
+  const decided = ({ plan }: Deployment) => void firstSteps.push(plan.steps[0]?.title);
+  const removal: OperationRequest = { operation: 'leave', nodes: ['worker-1'] };
   const stopped = new AbortController();
   const observer = ({ type, ...event }: RunEvent) => {
     if (type === 'step-finished' && 'step' in event && event.step.startsWith('keep-backup/')) stopped.abort();
   };
-  expect((await practice.operate(leaving, { decided, observer, signal: stopped.signal })).outcome).toBe('cancelled');
+  expect((await practice.operate(removal, { decided, observer, signal: stopped.signal })).outcome).toBe('cancelled');
   expect(await listBackups(practice.workspace)).toHaveLength(1);
-  expect(await practice.operate(leaving, { decided })).toMatchObject({ outcome: 'success', problems: [] });
+  expect(await practice.operate(removal, { decided })).toMatchObject({ outcome: 'success', problems: [] });
   expect(await listBackups(practice.workspace)).toHaveLength(1);
-  expect([first[0], first[1] === first[0]]).toEqual(['take-snapshot', false]);
+  expect([firstSteps[0], firstSteps[1] === firstSteps[0]]).toEqual(['take-snapshot', false]);
 });
 
-test('a recent backup of the former cluster does not count', async () => {
-  await deployed();
+test('does not count a recent backup of an earlier cluster on the same hosts', async () => {
+  await setUpCluster();
   const reset: OperationRequest = { operation: 'reset', cluster: 'practice' };
   expect((await practice.operate(reset)).outcome).toBe('success');
   expect((await practice.deploy({ spec: practice.spec })).result.problems).toEqual([]);
@@ -91,16 +94,16 @@ test('a recent backup of the former cluster does not count', async () => {
   expect(titles).toContain('keep-backup');
 });
 
-test('a cluster without etcdutl is backed up all the same', async () => {
-  await deployed();
+test('backs up a cluster that has no etcdutl', async () => {
+  await setUpCluster();
   for (const master of masters) await practice.run(master, 'rm', '-rf', `${layout.bin}/etcdutl`);
   expect(await practice.operate({ operation: 'back-up', name })).toMatchObject({ outcome: 'success', problems: [] });
   expect((await listBackups(practice.workspace)).map(({ etcd }) => etcd.keys)).toEqual([undefined]);
 });
 
 describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (topology) => {
-  test('brings back the data after all members have lost theirs', async () => {
-    const spec = await deployed(topology);
+  test('recovers the data after all etcd members have lost it', async () => {
+    const spec = await setUpCluster(topology);
     const before = await shownOn(practice, 'master-2');
     expect((await practice.operate({ operation: 'back-up', name }, { spec })).problems).toEqual([]);
     for (const master of masters) practice.harm(master).emptyDirectory('/var/lib/etcd');
@@ -117,8 +120,8 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
     expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
   });
 
-  test('brings the cluster to new hosts after all of them were lost, once a new cluster stands there', async () => {
-    const spec = await deployed(topology);
+  test('recovers the data into a newly deployed cluster after all hosts were lost', async () => {
+    const spec = await setUpCluster(topology);
     const before = await shownOn(practice, 'master-2');
     expect((await practice.operate({ operation: 'back-up', name }, { spec })).problems).toEqual([]);
     for (const host of [...masters, 'worker-1']) await practice.harm(host).reinstall();
@@ -127,23 +130,23 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
     expect((await shownOn(practice, 'master-2'))?.uid).not.toBe(before?.uid);
 
     const request = { operation: 'restore', backup: name, ordered: '20260201-000000', cluster: 'practice' } as const;
-    const told: string[] = [];
-    const decided = ({ warnings }: Deployment) => void told.push(...warnings.map(({ problem }) => problem.code));
+    const warningCodes: string[] = [];
+    const decided = ({ warnings }: Deployment) => void warningCodes.push(...warnings.map(({ problem }) => problem.code));
     const killed = new AbortController();
     const observer = (event: RunEvent) => {
       if (event.type === 'step-finished' && event.step.startsWith('etcd-agrees/')) killed.abort();
     };
     expect((await practice.operate(request, { spec, decided, observer, signal: killed.signal })).outcome).toBe('cancelled');
     expect(await practice.operate(request, { spec })).toMatchObject({ outcome: 'success', problems: [] });
-    expect(told).toContain('restore.cluster-anew');
+    expect(warningCodes).toContain('restore.cluster-anew');
     expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
     const after = await shownOn(practice, 'master-2');
     expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
     expect((await practice.deploy({ spec })).changes).toBe(0);
   });
 
-  test('can be begun anew after one that was not finished, also with other masters', async () => {
-    const spec = await deployed(topology);
+  test('can be started over after an interrupted restore, even with different masters', async () => {
+    const spec = await setUpCluster(topology);
     const before = await shownOn(practice, 'master-2');
     expect((await practice.operate({ operation: 'back-up', name }, { spec })).problems).toEqual([]);
     const request = { operation: 'restore', backup: name, ordered: '20260201-000000', cluster: 'practice' } as const;
@@ -163,7 +166,7 @@ describe.each(['external', 'stacked'] as const)('a restore, with %s etcd,', (top
   });
 });
 
-test('a node that joined after a backup registers again when that is restored', async () => {
+test('re-registers a node that joined after the backup when that backup is restored', async () => {
   const saved = await savedCluster(3, 1, { spare: ['worker-1'] });
   practice = saved.practice;
   const success = { outcome: 'success', problems: [] };

@@ -9,12 +9,12 @@ import { type Emit, type RunResult, summaries } from '../util/scheduler/steps.ts
 /** Applies the resources of a clean-up step. */
 export type PerformCleanup = (step: Step, awaitsHost: boolean, signal: AbortSignal) => Promise<'satisfied' | 'changed'>;
 
-const alone = { perHost: 1, overall: 1, sending: 1 };
+const serialLimits = { perHost: 1, overall: 1, sending: 1 };
 
 /**
- * Runs the clean-up steps that a failed or cancelled run needs. Each has its own time limit and nothing else ends it: neither the
- * cancel of the run, nor a pause, nor the failure of another one.
- * @returns `run.cleanup-failed` for each that did not finish; the cause is in the step's event
+ * Runs the clean-up steps that a failed or cancelled run needs. Only its own timeout ends a step: cancelling or pausing the
+ * run does not, nor does the failure of another step.
+ * @returns `run.cleanup-failed` for each step that did not finish; the cause is in the step's event
  */
 export async function runCleanup(
   cleanup: readonly CleanupStep[],
@@ -33,8 +33,14 @@ export async function runCleanup(
   const failures = await concurrently(hosts, 64, async (host) => {
     const problems: Problem[] = [];
     for (const { draft, step } of due.filter((one) => one.step.host === host)) {
-      const limit = AbortSignal.timeout(draft.timeoutSeconds * 1000);
-      const { outcome } = await runSteps([step], () => perform(step, draft.awaitsHost === true, limit), alone, emit, limit);
+      const timeout = AbortSignal.timeout(draft.timeoutSeconds * 1000);
+      const { outcome } = await runSteps(
+        [step],
+        () => perform(step, draft.awaitsHost === true, timeout),
+        serialLimits,
+        emit,
+        timeout,
+      );
       if (outcome !== 'success') problems.push(problem('run.cleanup-failed', { step: step.id }, { host }));
     }
     return problems;

@@ -43,7 +43,7 @@ import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 import { probeEndpointHosts } from '../cluster/endpoint-hosts.ts';
 import { type HostQuery, type AnswerTo, indexAnswers } from '../../../shared/operations/queries.ts';
 
-/** Plans an operation on an existing cluster and compares the plan with the hosts. @throws {ProblemError} why it is not allowed */
+/** Plans an operation on an existing cluster and diffs the plan against the hosts. @throws {ProblemError} if it is refused */
 export async function prepareClusterOperation<Request extends OperationRequest, Planned extends Intent>(
   operation: ClusterOperation<Request>,
   planner: Planner<Request, Planned>,
@@ -53,19 +53,23 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
 ): Promise<PreparedRun & { readonly intent: Planned }> {
   const { workspace, reach, stage } = context;
   const { allowedIn, titles } = operation;
-  const also = planner.alsoOn?.(request) ?? [];
-  const spec = await reachableSpec(workspace, context.spec, also);
-  const formerly = planner.needsEndpointHosts && specsIn((await readRecord(workspace.dir)) ?? (await endedRecord(workspace)));
-  const reached = await context.connect(formerly ? withEndpointHosts(spec, formerly) : spec, planner);
+  const extraHosts = planner.alsoOn?.(request) ?? [];
+  const spec = await reachableSpec(workspace, context.spec, extraHosts);
+  const recordedSpecs =
+    planner.needsEndpointHosts && specsIn((await readRecord(workspace.dir)) ?? (await endedRecord(workspace)));
+  const connected = await context.connect(recordedSpecs ? withEndpointHosts(spec, recordedSpecs) : spec, planner);
   stage('survey');
-  const known = planner.nodesMayBeGone ? await readRecord(workspace.dir) : undefined;
-  // a workspace of an earlier Barque has no record yet, and all rows of its spec are nodes
-  const mayBeGone = (host: string) => planner.nodesMayBeGone && (known === undefined || identityOf(known, host) !== undefined);
-  throwAll(reached.unreachable.filter(({ host = '' }) => also.includes(host) && !mayBeGone(host)));
-  const ended = planner.worksOnDeleted ? await endedRecord(workspace) : undefined;
-  const bystanders = new Set(planner.failsOnFaultyWorker ? [] : [...workersOf(spec)].filter((name) => !also.includes(name)));
-  const [found, fleet] = await withoutFaulty(reached, bystanders, (hosts) =>
-    findCluster(workspace, spec, hosts, signal, also, ended),
+  const storedRecord = planner.nodesMayBeGone ? await readRecord(workspace.dir) : undefined;
+  // a workspace from an older release has no record yet; every node in its spec counts as a member
+  const mayBeGone = (host: string) =>
+    planner.nodesMayBeGone && (storedRecord === undefined || identityOf(storedRecord, host) !== undefined);
+  throwAll(connected.unreachable.filter(({ host = '' }) => extraHosts.includes(host) && !mayBeGone(host)));
+  const deletedRecord = planner.worksOnDeleted ? await endedRecord(workspace) : undefined;
+  const optionalWorkers = new Set(
+    planner.failsOnFaultyWorker ? [] : [...workersOf(spec)].filter((name) => !extraHosts.includes(name)),
+  );
+  const [found, fleet] = await withoutFaulty(connected, optionalWorkers, (hosts) =>
+    findCluster(workspace, spec, hosts, signal, extraHosts, deletedRecord),
   );
   if (!('record' in found) || !allowedIn.includes(found.state.kind)) {
     const params = { operation: request.operation, state: found.state.kind, en: titles.en.name, zh: titles.zh.name };
@@ -74,10 +78,10 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const accepted = acceptedFor(context.bundle.digest, context.accepted);
   const findings = needsBundle(request) ? await checkSignature(context, accepted) : [];
   const { state, record } = found;
-  const keys = await nodeTrust(workspace, record.spec);
-  const endpointHosts = formerly && (await probeEndpointHosts([spec, ...formerly], fleet.nodes, signal));
-  const site = { ...found.site, endpointHosts, trust: keys?.publicKeys };
-  const { health } = ended ? { health: undefined } : await checkCluster(workspace, spec, fleet, signal, found);
+  const trust = await nodeTrust(workspace, record.spec);
+  const endpointHosts = recordedSpecs && (await probeEndpointHosts([spec, ...recordedSpecs], fleet.nodes, signal));
+  const site = { ...found.site, endpointHosts, trust: trust?.publicKeys };
+  const { health } = deletedRecord ? { health: undefined } : await checkCluster(workspace, spec, fleet, signal, found);
   stage('plan');
   const backups = await listBackups(workspace);
   const { observed } = found.look;
@@ -93,7 +97,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     observed,
     backups,
     secretsKey,
-    isEnded: ended !== undefined,
+    isEnded: deletedRecord !== undefined,
   };
   if (planner.workspaceBytes) await requireDiskSpace(workspace, planner.workspaceBytes(cluster));
   const planned = planner.plan(cluster, request, await runQueries(planner.queries?.(cluster, request) ?? [], fleet, signal));
@@ -102,20 +106,20 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const material = await savedMaterial(workspace);
   const pki = () => {
     if (!material) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-    return { ...material, secrets: { ...material.secrets, ...keys?.secrets } };
+    return { ...material, secrets: { ...material.secrets, ...trust?.secrets } };
   };
   const bundle = needsBundle(request) ? context.bundle : snapshotBlobs(workspace, backups);
-  const keeper = snapshotStoreOf(workspace, cluster, fleet.nodes);
-  const contextOf = contextsOf({ fleet, bundle }, site.cluster, { pki }, keeper);
+  const snapshotStore = snapshotStoreOf(workspace, cluster, fleet.nodes);
+  const contextOf = contextsOf({ fleet, bundle }, site.cluster, { pki }, snapshotStore);
   stage('compare');
-  const diffed = (steps: readonly StepDraft[]) =>
+  const diffSteps = (steps: readonly StepDraft[]) =>
     diffPlan(planOf(site, steps), (host) => contextOf(host, () => undefined, signal));
-  const asked = { plan: planOf(site, intent.steps), diffs: await diffed(intent.steps) };
-  const changes = changesOf(asked);
+  const desired = { plan: planOf(site, intent.steps), diffs: await diffSteps(intent.steps) };
+  const changes = changesOf(desired);
   const firstAttempt = await firstAttemptAt(workspace, request);
-  const ofHealth = healthWarnings(
+  const healthFindings = healthWarnings(
     health,
-    { ...asked, site },
+    { ...desired, site },
     {
       ...(operation.restarts && { restarts: operation.restarts }),
       isResumed: firstAttempt !== undefined,
@@ -125,7 +129,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   const atBegin = intent.begun?.(record) ?? record;
   const recording: Recording = {
     ...{ found: record, atBegin },
-    atEnd: ({ seen }) => (ended ? undefined : intent.after({ ...atBegin, ...(seen && { seen }) })),
+    atEnd: ({ seen }) => (deletedRecord ? undefined : intent.after({ ...atBegin, ...(seen && { seen }) })),
   };
   refuseUnsafe(recording, [], observed);
   const policy = intent.backup ?? (changes.some(({ risk }) => risk === 'irreversible') ? 'required' : 'none');
@@ -136,45 +140,45 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
     now: Date.now(),
   });
   throwAll(backup.refused);
-  const plan = planOf(site, after(backup.steps, intent.steps));
-  const warnings = [...intent.warnings, ...backup.warnings, ...(await deletions(asked, fleet, signal))];
+  const plan = planOf(site, runAfter(backup.steps, intent.steps));
+  const warnings = [...intent.warnings, ...backup.warnings, ...(await deletions(desired, fleet, signal))];
   const deployment: Deployment = {
     ...{ workspace, spec, fleet, site, state, contextOf, plan, recording },
-    diffs: new Map([...(await diffed(backup.steps)), ...asked.diffs]),
-    confirm: (again) => {
-      const now = found.stateIn(again).kind;
-      if (!allowedIn.includes(now) || (now !== state.kind && planner.mayBecome?.(now, request) !== true))
-        throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: now }));
+    diffs: new Map([...(await diffSteps(backup.steps)), ...desired.diffs]),
+    confirm: (latest) => {
+      const currentKind = found.stateIn(latest).kind;
+      if (!allowedIn.includes(currentKind) || (currentKind !== state.kind && planner.mayBecome?.(currentKind, request) !== true))
+        throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentKind }));
     },
     cleanup: [...snapshotCleanup(backup.steps), ...(intent.cleanup ?? [])],
     // practice hosts have no network
     monitoring: workspace.cluster.practice ? undefined : intent.monitoring,
-    salvage: (result, abort) => keepUntested(plan.steps, result, fleet.nodes, keeper, abort),
+    salvage: (result, abort) => keepUntested(plan.steps, result, fleet.nodes, snapshotStore, abort),
     finish: async () => {
-      const stay = new Set((intent.after(record) ?? record).nodes.map(({ name }) => name));
-      const left = record.nodes.map(({ name }) => name).filter((name) => !stay.has(name));
-      // whatever answers there later is another machine, or the same with a new system
-      const gone = spec.nodes.filter(({ name }) => left.includes(name) && !fleet.nodes.has(name));
-      for (const { address, port } of gone.map((row) => resolveNode(spec, row)))
+      const remaining = new Set((intent.after(record) ?? record).nodes.map(({ name }) => name));
+      const removed = record.nodes.map(({ name }) => name).filter((name) => !remaining.has(name));
+      // a host that later answers at this address is another machine or was reinstalled, so its host key will differ
+      const lostRows = spec.nodes.filter(({ name }) => removed.includes(name) && !fleet.nodes.has(name));
+      for (const { address, port } of lostRows.map((row) => resolveNode(spec, row)))
         await forgetHostKey(workspace.knownHosts, `[${address}]:${port}`);
-      await forgetNodes(workspace, left);
+      await forgetNodes(workspace, removed);
       const { spec: upgraded } = intent.after(record) ?? record;
       if (needsBundle(request))
         await saveUpgraded(workspace, record.spec, upgraded, { bundle: resolve(request.bundle), accepted: [...accepted] });
       await dropRows(
         workspace,
-        left.filter((name) => intent.replaced?.includes(name) !== true),
+        removed.filter((name) => intent.replaced?.includes(name) !== true),
       );
-      if (left.length > 0)
-        await handOverKubeconfig(workspace, { ...spec, nodes: spec.nodes.filter(({ name }) => !left.includes(name)) });
+      if (removed.length > 0)
+        await handOverKubeconfig(workspace, { ...spec, nodes: spec.nodes.filter(({ name }) => !removed.includes(name)) });
     },
     bundle,
     secrets: reach.secrets,
     accepted,
     warnings: [
       ...findings,
-      ...ofHealth.filter((one) => !repeats(one.problem, warnings)),
-      ...warnings.map((one): Finding => ({ check: request.operation, ...warning(one) })),
+      ...healthFindings.filter((finding) => !repeats(finding.problem, warnings)),
+      ...warnings.map((cause): Finding => ({ check: request.operation, ...warning(cause) })),
     ],
   };
   const notes = intent.notes?.(Date.now()) ?? [];
@@ -187,7 +191,7 @@ export async function prepareClusterOperation<Request extends OperationRequest, 
   };
 }
 
-/** @throws {ProblemError} if the bundle has no trusted signature, and nobody has accepted that */
+/** @throws {ProblemError} if the bundle has no trusted signature and that blocker was not accepted */
 export async function checkSignature(
   { workspace, bundle, blocked }: Pick<DeploymentOptions, 'workspace' | 'bundle' | 'blocked'>,
   accepted: readonly Acceptance[],
@@ -199,8 +203,8 @@ export async function checkSignature(
   return findings;
 }
 
-/** The second steps, each waiting for all of the first. */
-const after = (before: readonly StepDraft[], steps: readonly StepDraft[]): StepDraft[] => [
+/** Concatenates the steps, and makes each of `steps` depend on all of `before`. */
+const runAfter = (before: readonly StepDraft[], steps: readonly StepDraft[]): StepDraft[] => [
   ...before,
   ...steps.map((step) => ({ ...step, needs: [...before.map(({ kind, node }) => stepId(kind, node)), ...(step.needs ?? [])] })),
 ];
@@ -211,12 +215,12 @@ const querySeconds = 15;
 async function runQueries(queries: readonly HostQuery[], { nodes }: Fleet, signal: AbortSignal): Promise<AnswerTo> {
   const hosts = [...new Set(queries.map(({ host }) => host))];
   const answers = await concurrently(hosts, Math.max(1, hosts.length), async (host) => {
-    const own = queries.filter((query) => query.host === host);
+    const hostQueries = queries.filter((query) => query.host === host);
     const results = await nodes.get(host)?.ask(
-      own.map(({ argv }) => run(querySeconds, argv)),
+      hostQueries.map(({ argv }) => run(querySeconds, argv)),
       signal,
     );
-    return own.map((query, at) => [query, results?.[at]] as const);
+    return hostQueries.map((query, index) => [query, results?.[index]] as const);
   });
   return indexAnswers(answers.flat());
 }

@@ -7,19 +7,19 @@ import type { Fleet } from '../hosts/fleet.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Node } from '../node/node.ts';
 
-/** The record of the cluster as a run found it, at its start, and after its success. */
+/** The cluster record before a run, at its start, and after its success. */
 export interface Recording {
   readonly found: ClusterRecord | undefined;
   readonly atBegin: ClusterRecord;
-  /** The record after a successful run, with the steps that were left out; undefined if the run ended the cluster. */
-  readonly atEnd: (of: Pick<ClusterRecord, 'seen' | 'left'>) => ClusterRecord | undefined;
+  /** The record after a successful run; `left` lists the steps that were omitted. Undefined if the run deleted the cluster. */
+  readonly atEnd: (outcome: Pick<ClusterRecord, 'seen' | 'left'>) => ClusterRecord | undefined;
 }
 
-/** Whether a run will change the record, if it leaves out these steps. */
-export const changesRecord = ({ found, atBegin, atEnd }: Recording, left: string[]): boolean =>
-  differ(found, atBegin) || differ(found, atEnd({ seen: atBegin.seen, left }));
+/** Whether a run that omits these steps will change the record. */
+export const changesRecord = ({ found, atBegin, atEnd }: Recording, omittedSteps: string[]): boolean =>
+  differ(found, atBegin) || differ(found, atEnd({ seen: atBegin.seen, left: omittedSteps }));
 
-/** Compares a workspace's record with the masters'. @throws {ProblemError} `workspace.stale`, `cluster.record-unreadable` */
+/** Compares the workspace's record with the masters' replicas. @throws {ProblemError} `workspace.stale`, `cluster.record-unreadable` */
 export async function refuseStale(
   { cluster }: Workspace,
   record: ClusterRecord | undefined,
@@ -30,13 +30,16 @@ export async function refuseStale(
   if (record) throwAll(staleness(record, await readReplicas(cluster.uid, mastersIn(record), fleet, signal), observed));
 }
 
-/** @throws {ProblemError} `cluster.added-elsewhere`, `cluster.masters-unreached` if a run would change the record without knowing all of the cluster */
-export function refuseUnsafe(recording: Recording, left: string[], observed: Observed): void {
-  if (recording.found?.stage === 'standing' && changesRecord(recording, left))
+/**
+ * Refuses a run that would change the record with an incomplete view of the cluster.
+ * @throws {ProblemError} `cluster.added-elsewhere`, `cluster.masters-unreached`
+ */
+export function refuseUnsafe(recording: Recording, omittedSteps: string[], observed: Observed): void {
+  if (recording.found?.stage === 'standing' && changesRecord(recording, omittedSteps))
     throwAll(unsafeToChange(recording.found, observed));
 }
 
-/** @throws {ProblemError} `workspace.stale` if a host holds a generation that this record was not made from */
+/** @throws {ProblemError} `workspace.stale` if the master holds a generation of the record that this one does not descend from */
 export async function refuseReplaced(
   { cluster }: Workspace,
   record: ClusterRecord | undefined,

@@ -7,41 +7,45 @@ import { cutLine } from '../ssh/evidence.ts';
 import type { Deployment } from './deployment.ts';
 import { barqueFiles } from '../../../shared/model/layout.ts';
 
-/** How many names are shown for one directory; a node has one for each pod. */
-const mostNames = 40;
+/** The maximum number of names shown per directory; some directories have one entry per pod. */
+const maxNames = 40;
 
-/** What cleaning will delete on each host, as the hosts list it now, and which scheduled backups stay. */
+/** Warnings that list what cleaning will delete on each host, and which scheduled backups are kept. */
 export async function deletions(
   { plan, diffs }: Pick<Deployment, 'plan' | 'diffs'>,
   { nodes }: Fleet,
   signal: AbortSignal,
 ): Promise<Problem[]> {
   const steps = plan.steps.filter(({ title }) => title === clean.title || title === forget.title);
-  const found = await concurrently([...new Set(steps.map(({ host }) => host))], 64, async (host): Promise<Problem[]> => {
-    const open = steps
+  const warnings = await concurrently([...new Set(steps.map(({ host }) => host))], 64, async (host): Promise<Problem[]> => {
+    const pending = steps
       .filter((step) => step.host === host)
       .flatMap(({ id }) => diffs.get(id) ?? [])
       .flatMap(({ state, resource }) => (state === 'unsatisfied' ? [resource] : []));
-    const asks = open.flatMap((one) => (one.kind === 'cleared' && one.what === 'tree' ? [left('tree', one.of)] : []));
-    const listed = asks.length === 0 ? [] : ((await nodes.get(host)?.ask(asks, signal)) ?? []);
-    const paths = listed.filter(({ length }) => length > 0).map(inBraces);
-    const kept = open.flatMap((one) => (one.kind === 'moved' && one.from === barqueFiles.backups ? [one.to] : []));
+    const queries = pending.flatMap((resource) =>
+      resource.kind === 'cleared' && resource.what === 'tree' ? [left('tree', resource.of)] : [],
+    );
+    const listed = queries.length === 0 ? [] : ((await nodes.get(host)?.ask(queries, signal)) ?? []);
+    const paths = listed.filter(({ length }) => length > 0).map(formatBraceList);
+    const keptBackups = pending.flatMap((resource) =>
+      resource.kind === 'moved' && resource.from === barqueFiles.backups ? [resource.to] : [],
+    );
     return [
       ...(paths.length > 0 ? [problem('clean.deletes', { paths: paths.sort() }, { host })] : []),
-      ...kept.map((path) => problem('clean.keeps-backups', { path }, { host })),
+      ...keptBackups.map((path) => problem('clean.keeps-backups', { path }, { host })),
     ];
   });
-  return found.flat();
+  return warnings.flat();
 }
 
-/** Entries of one directory as a shell writes them: `/etc/kubernetes/{admin.conf,kubelet.conf}`. */
-function inBraces(paths: readonly string[]): string {
+/** Formats entries of one directory as a shell brace list: `/etc/kubernetes/{admin.conf,kubelet.conf}`. */
+function formatBraceList(paths: readonly string[]): string {
   const [first = ''] = paths;
   if (paths.length === 1) return cutLine(first, 300);
   const directory = first.slice(0, first.lastIndexOf('/') + 1);
   const names = paths
-    .slice(0, mostNames)
+    .slice(0, maxNames)
     .map((path) => cutLine(path.startsWith(directory) ? path.slice(directory.length) : path, 200));
-  const more = paths.length > mostNames ? [`… +${paths.length - mostNames}`] : [];
+  const more = paths.length > maxNames ? [`… +${paths.length - maxNames}`] : [];
   return `${cutLine(directory, 300)}{${[...names, ...more].join(',')}}`;
 }

@@ -20,7 +20,7 @@ let workspace: Workspace;
 beforeEach(async () => {
   practice = await practise(1, 0, 1000, 'memory');
   vi.stubEnv('BARQUE_TRUSTED_KEYS', join(practice.folder, 'trusted-keys'));
-  // not a practice workspace, because there the signature of a bundle does not count
+  // not a practice workspace, where bundle signatures are ignored
   workspace = await createWorkspace(join(practice.folder, 'real'), 'practice', {});
 });
 afterEach(async () => {
@@ -28,16 +28,16 @@ afterEach(async () => {
   await practice.close();
 });
 
-interface Change extends Partial<RunOptions> {
+interface RunOverrides extends Partial<RunOptions> {
   readonly operation?: 'deploy' | 'verify';
   readonly bundle?: string;
   readonly accepted?: Acceptance[];
 }
 
-/** Starts a run as the command line and the window do. Returns the codes of the problems that prevented it. */
-async function ran(
-  { operation = 'deploy', bundle = practice.hosts.bundle, accepted = [], ...change }: Change = {},
-  begins = true,
+/** Starts a run as the CLI and the UI do. `end` is its outcome, or the codes of the problems that blocked it. */
+async function startRun(
+  { operation = 'deploy', bundle = practice.hosts.bundle, accepted = [], ...overrides }: RunOverrides = {},
+  confirms = true,
 ) {
   const { hosts } = practice;
   const run = await workspace.newRun();
@@ -58,9 +58,9 @@ async function ran(
     spec: practice.spec,
     yaml: `# ours\n${hosts.specYaml}`,
     request: { operation, bundle, accepted },
-    ...change,
+    ...overrides,
   };
-  const listener = { event: () => undefined, confirm: () => Promise.resolve(begins) };
+  const listener = { event: () => undefined, confirm: () => Promise.resolve(confirms) };
   const end = await executeOperation(options, listener, signal).then(
     (result) => (result === 'declined' ? result : result.outcome),
     (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code }) => code) : error),
@@ -69,21 +69,21 @@ async function ran(
 }
 
 describe('a run', () => {
-  it('that accepted an unsigned bundle does not accept another one later without being told so', async () => {
-    expect((await ran()).end).toEqual(['bundle.unsigned']);
-    expect((await ran({ allowUnsigned: true })).end).toBe('success');
+  it('does not carry the acceptance of an unsigned bundle over to another bundle', async () => {
+    expect((await startRun()).end).toEqual(['bundle.unsigned']);
+    expect((await startRun({ allowUnsigned: true })).end).toBe('success');
     const accepted = (await latestDeployRequest(workspace))?.accepted ?? [];
     expect(accepted.map(({ code }) => code)).toContain('bundle.unsigned');
-    expect((await ran({ accepted })).end, 'the same bundle').toBe('success');
+    expect((await startRun({ accepted })).end, 'the same bundle').toBe('success');
 
     await appendFile(join(practice.hosts.bundle, 'barque.json'), '\n');
-    expect((await ran({ accepted })).end).toEqual(['bundle.unsigned']);
-    expect((await ran({ accepted, allowUnsigned: true })).end).toBe('success');
+    expect((await startRun({ accepted })).end).toEqual(['bundle.unsigned']);
+    expect((await startRun({ accepted, allowUnsigned: true })).end).toBe('success');
   });
 
-  it('leaves what checks and tests found for the report, whose digests are those of files in the export', async () => {
-    const first = await ran({ allowUnsigned: true });
-    const second = await ran({ allowUnsigned: true });
+  it('saves check and test results for the report, whose digests match the exported files', async () => {
+    const first = await startRun({ allowUnsigned: true });
+    const second = await startRun({ allowUnsigned: true });
     const { spec } = practice;
     const report = await gatherReport(workspace, spec, healthy, signal);
     expect(report.nodes[0]?.hardware?.os.id).toBe('debian');
@@ -94,32 +94,32 @@ describe('a run', () => {
     expect(report.checked?.run).toBe(first.run);
     expect(tested('pod-network')?.run).toBe(first.run);
     const files = await contentsOf(workspace, { spec, report, certificates: {}, secrets: undefined, passphrase: undefined });
-    const textOf = (name: string) => Buffer.from(files.find(({ path }) => path === name)?.content ?? []).toString();
-    const cited = [...textOf('report.en.md').matchAll(/(\S+) in the export, SHA-256 (\w+)/g)];
+    const readExported = (name: string) => Buffer.from(files.find(({ path }) => path === name)?.content ?? []).toString();
+    const cited = [...readExported('report.en.md').matchAll(/(\S+) in the export, SHA-256 (\w+)/g)];
     expect(new Set(cited.map(([, file]) => file)).size).toBe(3);
-    for (const [, file = '', digest = ''] of cited) expect(textOf('SHA256SUMS')).toContain(`${digest}  ${file}\n`);
+    for (const [, file = '', digest = ''] of cited) expect(readExported('SHA256SUMS')).toContain(`${digest}  ${file}\n`);
   });
 
-  it('stops before what cannot be undone once the maintenance window is over, and goes on in the next', async () => {
-    const { run, end } = await ran({ allowUnsigned: true, until: 1 });
+  it('stops before an irreversible step once the maintenance window has ended, and resumes in the next one', async () => {
+    const { run, end } = await startRun({ allowUnsigned: true, until: 1 });
     const { problems, counts } = await runState(workspace, run, signal);
     expect([end, problems]).toMatchObject(['cancelled', [{ code: 'run.window-over', params: { steps: ['init/master-1'] } }]]);
     expect(counts.changed).toBeGreaterThan(0);
     expect((await readRecord(workspace.dir))?.stage).toBe('preparing');
-    expect((await ran({ allowUnsigned: true, until: Date.now() + 86_400_000 })).end).toBe('success');
-    expect((await ran({ allowUnsigned: true, until: 1 })).end, 'nothing of that kind is left').toBe('success');
+    expect((await startRun({ allowUnsigned: true, until: Date.now() + 86_400_000 })).end).toBe('success');
+    expect((await startRun({ allowUnsigned: true, until: 1 })).end, 'no irreversible step is left').toBe('success');
   });
 
-  it('stores its order: who, the spec, the bundle and its manifest, the accepted findings and the steps to skip', async () => {
+  it('stores its request: user, spec, bundle, manifest digest, accepted findings and skipped steps', async () => {
     const skipped = [{ step: 'helm/master-1', by: 'ops@laptop', at: 1 }];
-    const other = {
+    const otherAcceptance = {
       check: 'system',
       code: 'check.firewall',
       by: 'Li',
       reason: 'for another bundle',
       manifest: `sha256:${'0'.repeat(64)}`,
     };
-    const { run, end } = await ran({ allowUnsigned: true, accepted: [other], skipped });
+    const { run, end } = await startRun({ allowUnsigned: true, accepted: [otherAcceptance], skipped });
     expect(end).toBe('success');
     expect(await readRunRequest(workspace, run)).toMatchObject({
       operation: 'deploy',
@@ -130,20 +130,20 @@ describe('a run', () => {
       accepted: [{ code: 'bundle.unsigned' }, { code: 'bundle.untrusted' }],
       skipped,
     });
-    const verified = await ran({ operation: 'verify', allowUnsigned: true });
+    const verified = await startRun({ operation: 'verify', allowUnsigned: true });
     expect(verified.end, 'a step was skipped').toEqual(['run.not-finished']);
     expect(await readRunRequest(workspace, verified.run)).toMatchObject({ operation: 'verify' });
   });
 
-  it('that was declined or never reached a host is not the one to resume', async () => {
-    expect((await ran({ allowUnsigned: true }, false)).end).toBe('declined');
-    const missing = await ran({ bundle: join(practice.folder, 'nothing') });
+  it('is not offered for resuming if it was declined or never reached a host', async () => {
+    expect((await startRun({ allowUnsigned: true }, false)).end).toBe('declined');
+    const missing = await startRun({ bundle: join(practice.folder, 'nothing') });
     expect(missing.end).toEqual(['bundle.missing']);
     expect(await readRunRequest(workspace, missing.run)).toMatchObject({ bundle: join(practice.folder, 'nothing') });
     expect(await latestDeployRequest(workspace)).toBeUndefined();
   });
 
-  it('does not read what to accept from a file of an earlier Barque', async () => {
+  it('ignores acceptances in the intent.json of an older release', async () => {
     const intent = {
       schema: 'barque-intent/v1',
       bundle: practice.hosts.bundle,
@@ -155,7 +155,9 @@ describe('a run', () => {
     const request = await latestDeployRequest(workspace);
     expect(request).toMatchObject({ bundle: practice.hosts.bundle });
     expect(JSON.stringify(request)).not.toContain('local');
-    expect((await ran({ accepted: request?.accepted ?? [] })).end, 'they name no bundle').toEqual(['bundle.unsigned']);
+    expect((await startRun({ accepted: request?.accepted ?? [] })).end, 'the acceptances name no bundle').toEqual([
+      'bundle.unsigned',
+    ]);
     expect(await readFile(join(workspace.dir, 'intent.json'), 'utf8')).toBe(JSON.stringify(intent));
   });
 });

@@ -22,13 +22,13 @@ import type { Recording } from './current-record.ts';
 import type { RunResult } from '../util/scheduler/steps.ts';
 import type { Monitoring } from '../../../shared/operations/run/availability.ts';
 
-/** What a deployment needs. */
+/** The inputs of a deployment. */
 export interface DeploymentOptions extends SecretKeeper {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec;
   readonly bundle: Bundle;
   readonly fleet: Fleet;
-  /** The blockers that a person has accepted. Acceptances for another bundle do not count. */
+  /** The blockers that the operator has accepted. Acceptances for another bundle are ignored. */
   readonly accepted: readonly Acceptance[];
   /** Called with the blockers that were not accepted, before their problems are thrown. */
   readonly blocked?: (blockers: readonly Finding[]) => void;
@@ -46,44 +46,44 @@ export interface RunExtension {
   readonly stop: () => void;
 }
 
-/** A deployment that was planned and compared with the hosts, but not started. */
+/** A run that was planned and diffed against the hosts, but not started. */
 export interface Deployment extends Omit<DeploymentOptions, 'conceal'> {
   readonly site: Site;
   /** The observed state of the cluster. */
   readonly state: ClusterState;
-  /** The record that the workspace will have. */
+  /** How the run changes the cluster record. */
   readonly recording: Recording;
   readonly plan: Plan;
   /** Findings that do not prevent the deployment: warnings, and accepted blockers. */
   readonly warnings: readonly Finding[];
-  /** The comparison of each step's resources with their hosts, in the same order. */
+  /** The diffs of each step's resources, in the order of the resources. */
   readonly diffs: ReadonlyMap<StepId, readonly ResourceDiff[]>;
   /**
-   * Is given a second look at the cluster, from when nobody else can change it any more. The decisions only hold for the cluster that was
-   * observed.
+   * Revalidates the plan against a second observation, made once the leases are held. The plan is only valid for the cluster
+   * state that it was built from.
    * @throws {ProblemError} `cluster.changed-meanwhile`, and what would now prevent the deployment
    */
-  readonly confirm: (again: Observation) => Promise<void> | void;
-  /** The steps that run after a failure or a cancel. */
+  readonly confirm: (latest: Observation) => Promise<void> | void;
+  /** The steps that run after a failure or cancellation. */
   readonly cleanup?: readonly CleanupStep[];
   /** Whether nodes without a baseline get one even if the run has nothing to change. */
   readonly adoptsFiles?: boolean;
   readonly monitoring?: Monitoring | undefined;
   readonly extension?: RunExtension;
-  /** Saves what it can after a failure or a cancel, before the clean-up steps; returns what the operator should know. */
+  /** Saves what it can after a failure or cancellation, before the clean-up steps. Returns problems to report. */
   readonly salvage?: (result: RunResult, signal: AbortSignal) => Promise<Problem[]>;
-  /** What remains to be done on this machine at the end, while the run still holds the leases. @throws {ProblemError} */
+  /** The final work on the operator's machine, while the run still holds the leases. @throws {ProblemError} */
   readonly finish: (signal: AbortSignal) => Promise<void>;
   readonly contextOf: (host: string, emit: (event: ResourceEvent) => void, signal: AbortSignal) => ResourceContext;
 }
 
-/** The context in which the resources of a plan are observed and applied, for each host. */
+/** Returns a function that builds, for a host, the context in which resources are observed and applied. */
 export const contextsOf =
   (
     { fleet, bundle }: Pick<DeploymentOptions, 'fleet' | 'bundle'>,
     cluster: string,
     material: Material,
-    keep?: ResourceContext['keep'],
+    snapshotStore?: ResourceContext['keep'],
   ): Deployment['contextOf'] =>
   (host, emit, signal) => {
     const node = fleet.nodes.get(host);
@@ -92,7 +92,7 @@ export const contextsOf =
       node,
       resolve: materialOf(material),
       blobs: bundle,
-      keep,
+      keep: snapshotStore,
       cluster,
       emit,
       signal,
@@ -100,32 +100,32 @@ export const contextsOf =
     };
   };
 
-/** Compares all resources with their hosts, in one round trip for each host. */
+/** Diffs all resources against their hosts, in one round trip per host. */
 export async function diffPlan(
   plan: Plan,
   contextOf: (host: string) => ResourceContext,
 ): Promise<Map<StepId, readonly ResourceDiff[]>> {
-  const stepsOf = new Map<string, Step[]>();
+  const stepsByHost = new Map<string, Step[]>();
   for (const step of plan.steps) {
-    const steps = stepsOf.get(step.host);
+    const steps = stepsByHost.get(step.host);
     if (steps) steps.push(step);
-    else stepsOf.set(step.host, [step]);
+    else stepsByHost.set(step.host, [step]);
   }
-  const ofHosts = await concurrently([...stepsOf], stepsOf.size, async ([host, steps]) => {
+  const diffsByHost = await concurrently([...stepsByHost], stepsByHost.size, async ([host, steps]) => {
     const diffed = await observeAll(
       steps.flatMap((step): readonly Resource[] => step.resources),
       contextOf(host),
     );
-    let at = 0;
-    return steps.map((step) => [step.id, diffed.slice(at, (at += step.resources.length))] as const);
+    let offset = 0;
+    return steps.map((step) => [step.id, diffed.slice(offset, (offset += step.resources.length))] as const);
   });
-  return new Map(ofHosts.flat());
+  return new Map(diffsByHost.flat());
 }
 
-/** Whether a step was found to be done already. A test is never done already, unless its step leaves a mark. */
+/** Whether a step is already done. Tests are ignored, so a step that has only tests is never satisfied. */
 export function isSatisfied(diffs: Deployment['diffs'], step: Step): boolean {
-  const lasting = (diffs.get(step.id) ?? []).filter(({ resource }) => !kindOf(resource).isTest);
-  return lasting.length > 0 && lasting.every((j) => j.state === 'satisfied');
+  const stateful = (diffs.get(step.id) ?? []).filter(({ resource }) => !kindOf(resource).isTest);
+  return stateful.length > 0 && stateful.every((diff) => diff.state === 'satisfied');
 }
 
 /** The steps that will change something. */

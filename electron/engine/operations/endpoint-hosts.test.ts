@@ -6,19 +6,19 @@ import { practise } from '../simulator/practise.fixture.ts';
 
 const { signal } = new AbortController();
 
-test('an endpoint host is connected to and probed, also if only an earlier spec lists it', async () => {
+test('connects to and probes an endpoint host, even if only an earlier spec lists it', async () => {
   const practice = await practise(1, 1);
   try {
     const [master, { address, port, nodeAddress } = {}] = practice.spec.nodes;
-    const today = clusterSpec.parse({ ...practice.spec, nodes: [master] });
-    const endpoint = { kind: 'lvs', address: today.endpoint.address };
-    const earlier = clusterSpec.parse({ ...today, endpoint, directors: [{ address, port, nodeAddress }] });
-    const fleet = await practice.reach(withEndpointHosts(today, [earlier]));
+    const current = clusterSpec.parse({ ...practice.spec, nodes: [master] });
+    const endpoint = { kind: 'lvs', address: current.endpoint.address };
+    const earlier = clusterSpec.parse({ ...current, endpoint, directors: [{ address, port, nodeAddress }] });
+    const fleet = await practice.reach(withEndpointHosts(current, [earlier]));
     try {
       expect(fleet.unreachable).toEqual([]);
-      expect(await probeEndpointHosts([today], fleet.nodes, signal)).toEqual([]);
+      expect(await probeEndpointHosts([current], fleet.nodes, signal)).toEqual([]);
       expect(await probeEndpointHosts([earlier], new Map(), signal)).toEqual([]);
-      const [host, ...others] = await probeEndpointHosts([today, earlier], fleet.nodes, signal);
+      const [host, ...others] = await probeEndpointHosts([current, earlier], fleet.nodes, signal);
       expect(others).toEqual([]);
       // a simulated kernel has no IPVS
       expect(host).toMatchObject({ name: `lvs-${nodeAddress?.replaceAll('.', '-')}`, master: false, probeOutput: undefined });

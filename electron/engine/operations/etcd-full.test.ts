@@ -15,14 +15,14 @@ const name = '20260131-093005';
 const defrag = { operation: 'defrag', ordered: name } as const;
 const success = { outcome: 'success', problems: [] };
 
-async function statusNow(spec: ClusterSpec): Promise<ClusterStatus> {
+async function readStatus(spec: ClusterSpec): Promise<ClusterStatus> {
   const fleet = await practice.reach(spec);
   return statusOf(practice.workspace, spec, fleet, signal).finally(() => fleet.close());
 }
-const warnings = async (spec: ClusterSpec) => etcdWarnings(await statusNow(spec)).map(({ code }) => code);
-const quotas = async (spec: ClusterSpec) => (await statusNow(spec)).etcd.map((member) => 'version' in member && member.quota);
+const warnings = async (spec: ClusterSpec) => etcdWarnings(await readStatus(spec)).map(({ code }) => code);
+const quotas = async (spec: ClusterSpec) => (await readStatus(spec)).etcd.map((member) => 'version' in member && member.quota);
 
-async function deployed(topology: ClusterSpec['etcd']['topology']): Promise<ClusterSpec> {
+async function setUpCluster(topology: ClusterSpec['etcd']['topology']): Promise<ClusterSpec> {
   const saved = await savedCluster(3, 0, { topology });
   practice = saved.practice;
   return saved.spec;
@@ -30,41 +30,47 @@ async function deployed(topology: ClusterSpec['etcd']['topology']): Promise<Clus
 
 const topologies = ['external', 'stacked'] as const;
 
-it.each(topologies)('a full etcd is backed up and defragmented, and that backup is restored: %s', async (topology) => {
-  const spec = await deployed(topology);
+it.each(topologies)('backs up and defragments a full etcd, and restores that backup: %s', async (topology) => {
+  const spec = await setUpCluster(topology);
   practice.harm('master-1').fillEtcd({ live: 0.1, history: 0.9 });
   expect([await warnings(spec), await quotas(spec)]).toEqual([['etcd.nospace'], Array(3).fill(8 * gibibyte)]);
   expect(await practice.operate({ operation: 'back-up', name }, { spec })).toMatchObject(success);
 
   expect(await practice.operate(defrag, { spec })).toMatchObject(success);
-  expect([isHealthy(await statusNow(spec)), await warnings(spec)]).toEqual([true, []]);
+  expect([isHealthy(await readStatus(spec)), await warnings(spec)]).toEqual([true, []]);
 
   const restore = { operation: 'restore', backup: name, ordered: '20260201-000000', cluster: spec.name } as const;
   expect(await practice.operate(restore, { spec })).toMatchObject(success);
-  expect([isHealthy(await statusNow(spec)), await warnings(spec)]).toEqual([true, []]);
+  expect([isHealthy(await readStatus(spec)), await warnings(spec)]).toEqual([true, []]);
 });
 
-it.each(topologies)('data that fills the quota is reported, and a larger quota ends the alarm: %s', async (topology) => {
-  const spec = await deployed(topology);
-  practice.harm('master-1').fillEtcd({ live: 1, history: 0 });
-  expect(await practice.operate(defrag, { spec })).toMatchObject({ outcome: 'failed', problems: [{ code: 'etcd.still-full' }] });
-  expect(await warnings(spec)).toEqual(['etcd.nospace']);
+it.each(topologies)(
+  'reports live data that fills the quota, and clears the alarm when the quota is raised: %s',
+  async (topology) => {
+    const spec = await setUpCluster(topology);
+    practice.harm('master-1').fillEtcd({ live: 1, history: 0 });
+    expect(await practice.operate(defrag, { spec })).toMatchObject({
+      outcome: 'failed',
+      problems: [{ code: 'etcd.still-full' }],
+    });
+    expect(await warnings(spec)).toEqual(['etcd.nospace']);
 
-  const larger = { ...spec, etcd: { ...spec.etcd, quota: '16Gi' } };
-  expect((await practice.deploy({ spec: larger })).result).toMatchObject(success);
-  expect([await warnings(spec), await quotas(spec)]).toEqual([[], Array(3).fill(16 * gibibyte)]);
-  expect((await practice.deploy({ spec })).changes).toBe(0);
-});
+    const larger = { ...spec, etcd: { ...spec.etcd, quota: '16Gi' } };
+    expect((await practice.deploy({ spec: larger })).result).toMatchObject(success);
+    expect([await warnings(spec), await quotas(spec)]).toEqual([[], Array(3).fill(16 * gibibyte)]);
+    expect((await practice.deploy({ spec })).changes).toBe(0);
+  },
+);
 
-it('a member whose status has no quota is asked for its metrics', async () => {
-  const spec = await deployed('external');
+it("reads the quota from the metrics if a member's status has none", async () => {
+  const spec = await setUpCluster('external');
   const { environment } = etcdFiles(spec);
   const master = practice.harm('master-2');
   master.writeFile(environment, master.readFile(environment)?.replace(/^ETCD_QUOTA.*\n/m, '') ?? '');
   expect(await quotas(spec)).toEqual([8 * gibibyte, 2 * gibibyte, 8 * gibibyte]);
 });
 
-it.each(topologies)('masters that join get the quota that the others are given meanwhile: %s', async (topology) => {
+it.each(topologies)('gives joining masters the new quota that the same apply sets on the others: %s', async (topology) => {
   const saved = await savedCluster(3, 0, { topology, spare: ['master-2', 'master-3'] });
   practice = saved.practice;
   const spec = { ...practice.spec, etcd: { ...saved.spec.etcd, quota: '4Gi' } };

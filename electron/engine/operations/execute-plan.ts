@@ -33,38 +33,38 @@ import { adminCredentials, type Monitor, startMonitor } from '../cluster/availab
 import { Baselines } from '../cluster/examine/baselines.ts';
 import type { ResourceContext } from '../resources/context.ts';
 
-/** How to carry out a deployment. */
+/** The options for executing a plan. */
 export interface ExecutionOptions {
   readonly run: string;
-  /** Who starts it, in the form that is shown to others: `user@machine`. */
+  /** Who starts the run, as shown to other operators: `user@machine`. */
   readonly who: string;
   readonly hide: Mask;
-  /** Whether the test of the pod network runs even if nothing was changed. */
+  /** Whether the pod network test runs even if nothing was changed. */
   readonly provePods: boolean;
-  /** Is told everything, without secrets. */
+  /** Receives every event, with secrets masked. */
   readonly observer: (event: RunEvent) => void;
   /** Pauses the run. */
   readonly pausing?: PauseGate;
-  /** The end of the maintenance window, in ms since the epoch: after it the run stops before the next step that cannot be undone. */
+  /** The end of the maintenance window, in ms since the epoch. After it the run stops before the next irreversible step. */
   readonly until?: number | undefined;
-  /** How long to wait for lost hosts; the default is `persistence`. */
+  /** How long to keep reconnecting to lost hosts. */
   readonly persistence?: ReconnectPolicy | undefined;
-  /** The steps that a person has decided to skip. */
+  /** The steps that the operator has decided to skip. */
   readonly skipped?: readonly Skip[] | undefined;
-  /** In practice: how many times faster the hosts are than real ones. */
+  /** In practice mode: how many times faster the simulated hosts are than real ones. */
   readonly speed?: number | undefined;
 }
 
 /**
- * The node helper opens at most three channels to a host. Only a few hosts are sent to at the same time, the first master before
- * all others: if all shared the line, its init, which everything waits for, would have to wait for the images of the last worker.
+ * The node helper opens at most three channels per host. Only a few uploads run at a time, the first master's first: if all
+ * shared the bandwidth, its kubeadm init, which everything depends on, would wait for the last worker's images.
  */
 const limits = { perHost: 3, overall: 64, sending: 4 };
 
 /**
- * Carries out a deployment: verifies the blobs that it needs, takes the lease of every node, runs the steps, and writes the files
- * for the hand-over into the workspace. If there is nothing to change, only the tests run. After a failure or a cancel the
- * clean-up steps run.
+ * Executes a plan: verifies the blobs that it needs, takes the lease of every node, runs the steps, and writes the handover
+ * files into the workspace. If there is nothing to change, only the tests run. After a failure or cancellation the clean-up
+ * steps run.
  * @throws {ProblemError} `bundle.*`, `node.held`, `workspace.stale`, `cluster.*` before anything was changed; a failed step is part
  * of the result
  */
@@ -84,10 +84,10 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   try {
     if (lease) {
       await concurrently(nodes, nodes.length, (node) => take(node, signal));
-      const again = await observeCluster(site.spec, fleet, signal);
-      await refuseStale(workspace, recording.found, fleet, again.observed, signal);
-      await deployment.confirm(again);
-      refuseUnsafe(recording, deferredForUnreachable(site), again.observed);
+      const latest = await observeCluster(site.spec, fleet, signal);
+      await refuseStale(workspace, recording.found, fleet, latest.observed, signal);
+      await deployment.confirm(latest);
+      refuseUnsafe(recording, deferredForUnreachable(site), latest.observed);
       await saveFormerRecord(workspace, options.run);
       await store.keep(recording.atBegin);
       throwAll(await store.replicate(signal));
@@ -97,21 +97,21 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
     if (lease) await drop();
     throw error;
   }
-  const emit = (happening: RunEventBody) => {
-    const event = { at: Date.now(), ...happening };
+  const emit = (body: RunEventBody) => {
+    const event = { at: Date.now(), ...body };
     journal.append(event);
     options.observer(maskEvent(event, options.hide));
   };
   // a lease ends with its connection, so it must be taken again
-  const reach = async (host: string, abort: AbortSignal) => {
+  const reconnect = async (host: string, abort: AbortSignal) => {
     await fleet.reconnect(host, abort);
     const node = fleet.nodes.get(host);
     if (node === undefined) return;
     await (lease ? take(node, abort) : node.ask([showLease()], abort));
-    // another copy of the workspace may have had the lease meanwhile
+    // another copy of the workspace may have held the lease in the meantime
     if (lease) await refuseReplaced(workspace, store.current, node, abort);
   };
-  const reconnecting = new Reconnecting(reach, (host) => fleet.nodes.has(host), options.persistence);
+  const reconnecting = new Reconnecting(reconnect, (host) => fleet.nodes.has(host), options.persistence);
   const baselines = new Baselines(site, fleet);
   let supply: Supply | undefined;
   let monitor: Monitor | undefined;
@@ -125,55 +125,56 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
       ...(fleet.unreachable.length > 0 && { leftOut: fleet.unreachable }),
       ...(speed !== undefined && { speed }),
     });
-    const all = AbortSignal.any([signal, journal.broken]);
+    const runSignal = AbortSignal.any([signal, journal.broken]);
     if (lease || deployment.adoptsFiles)
       await baselines
-        .begin(recording.atBegin, new Set(changes.length > 0 ? plan.steps.map(({ host }) => host) : []), all)
-        .catch(unlessCancelled(all));
-    supply = lease ? await supplyOf(deployment, all) : undefined;
-    monitor = lease ? await monitorOf(deployment, all) : undefined;
-    const lanes = supply ? { ...limits, sending: limits.overall } : limits;
-    const perform = performer(deployment, options, emit, reconnecting, { supply, handlers: extension?.handlers }, store);
-    const late: StepId[] = [];
-    const inTime: typeof perform = (step, abort) => {
+        .begin(recording.atBegin, new Set(changes.length > 0 ? plan.steps.map(({ host }) => host) : []), runSignal)
+        .catch(unlessCancelled(runSignal));
+    supply = lease ? await startBlobSupply(deployment, runSignal) : undefined;
+    monitor = lease ? await startAvailabilityMonitor(deployment, runSignal) : undefined;
+    const concurrency = supply ? { ...limits, sending: limits.overall } : limits;
+    const perform = createStepRunner(deployment, options, emit, reconnecting, { supply, handlers: extension?.handlers }, store);
+    const pastWindow: StepId[] = [];
+    const performInWindow: typeof perform = (step, abort) => {
       monitor?.stepStarts(step);
       const isGated = step.gated === true || step.risk === 'irreversible';
       if (Date.now() < (options.until ?? Infinity) || !isGated || !changes.includes(step)) return perform(step, abort);
-      late.push(step.id);
+      pastWindow.push(step.id);
       return Promise.resolve('cancelled');
     };
-    let result = await runSteps(plan.steps, inTime, lanes, emit, all, options.pausing);
-    if (late.length > 0) result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: late })] };
+    let result = await runSteps(plan.steps, performInWindow, concurrency, emit, runSignal, options.pausing);
+    if (pastWindow.length > 0)
+      result = { ...result, problems: [...result.problems, problem('run.window-over', { steps: pastWindow })] };
     if (extension) result = extension.verdict(result);
     if (result.outcome === 'success') {
       const ended = await reconnecting
         .lasting(
           async () => {
-            await deployment.finish(all);
-            const left = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
-            const seen = lease ? await seenNow(deployment, all) : recording.atBegin.seen;
-            const record = recording.atEnd({ seen, left });
+            await deployment.finish(runSignal);
+            const omittedSteps = [...new Set([...result.skipped, ...deferredForUnreachable(site)])];
+            const seen = lease ? await observeIdentity(deployment, runSignal) : recording.atBegin.seen;
+            const record = recording.atEnd({ seen, left: omittedSteps });
             await (record === undefined ? retireRecord(workspace, options.run) : store.keep(record));
-            // the work is done, so this is not cancelled; the next run brings masters up to date that have missed it
+            // the work is done, so this cannot be cancelled; the next run updates masters that miss it
             return { problems: lease && record ? await store.replicate(new AbortController().signal) : [] };
           },
           () => undefined,
-          all,
+          runSignal,
         )
-        .catch((error: unknown) => endedBy(error, signal));
+        .catch((error: unknown) => resultFromError(error, signal));
       result = { ...result, ...ended };
     }
     if (result.outcome !== 'success') {
       const cleanUp: PerformCleanup = (step, awaitsHost, abort) => {
         const output = boundedOutput((event) => emit({ ...event, step: step.id }));
         const context = deployment.contextOf(step.host, output, abort);
-        const waiting = (host: string) => emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
+        const onWaiting = (host: string) => emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
         const work = async () => {
-          // another run may have got the host while it was lost
+          // another run may have taken the host's lease while it was disconnected
           await take(context.node, abort);
           return reconcile(step.resources, context);
         };
-        return awaitsHost ? reconnecting.lasting(work, waiting, abort) : work();
+        return awaitsHost ? reconnecting.lasting(work, onWaiting, abort) : work();
       };
       const problems = [...result.problems];
       try {
@@ -204,86 +205,89 @@ export async function executePlan(deployment: Deployment, options: ExecutionOpti
   }
 }
 
-/** The steps report a cancel. */
+/** Ignores errors after cancellation, which the steps report themselves. */
 const unlessCancelled =
   (signal: AbortSignal) =>
   (error: unknown): void => {
     if (!signal.aborted) throw error;
   };
 
-/** What is observed of the cluster now; later observations must not be older. */
-async function seenNow({ site, fleet }: Deployment, signal: AbortSignal): Promise<ClusterRecord['seen']> {
+/** Reads the cluster's uid and etcd revision; later observations must not be older. */
+async function observeIdentity({ site, fleet }: Deployment, signal: AbortSignal): Promise<ClusterRecord['seen']> {
   const masters = site.spec.nodes.filter(({ roles }) => roles.includes('master'));
   return seenIn((await observeCluster({ ...site.spec, nodes: masters }, fleet, signal)).observed);
 }
 
-/** The end of a run that failed or was cancelled after its last step. */
-function endedBy(error: unknown, signal: AbortSignal): Pick<RunResult, 'outcome' | 'problems'> {
+/** The result of a run that failed or was cancelled after its last step. */
+function resultFromError(error: unknown, signal: AbortSignal): Pick<RunResult, 'outcome' | 'problems'> {
   if (error instanceof ProblemError) return { outcome: 'failed', problems: error.problems };
   if (signal.aborted) return { outcome: 'cancelled', problems: [] };
   throw error;
 }
 
 /**
- * Runs one step. It does nothing if the step was done already and nothing before it was changed, or if it is to be skipped.
- * Otherwise its resources are observed again and applied.
+ * Returns the function that runs one step. It does nothing if the step is skipped, or is satisfied and none of its dependencies
+ * changed. Otherwise it observes the step's resources again and reconciles them.
  */
-function performer(
+function createStepRunner(
   deployment: Deployment,
   options: ExecutionOptions,
-  emit: (happening: RunEventBody) => void,
+  emit: (body: RunEventBody) => void,
   reconnecting: Reconnecting,
-  means: Pick<ResourceContext, 'supply' | 'handlers'>,
+  contextExtras: Pick<ResourceContext, 'supply' | 'handlers'>,
   store: RecordStore,
 ) {
   const { diffs, contextOf } = deployment;
   const skips = skipsIn(deployment.plan.steps, options.skipped ?? []);
-  // steps that were changed in this run, and those that come after them
+  // steps that changed something in this run, and their dependents
   const touched = new Set<StepId>();
   return async (step: Step, signal: AbortSignal): Promise<Outcome> => {
-    const disturbed = step.needs.some((need) => touched.has(need));
-    if (disturbed) touched.add(step.id);
-    const again = options.provePods && step.phase === 'verify';
-    if (!disturbed && !again && isSatisfied(diffs, step)) return 'satisfied';
+    const dependencyChanged = step.needs.some((need) => touched.has(need));
+    if (dependencyChanged) touched.add(step.id);
+    const isForced = options.provePods && step.phase === 'verify';
+    if (!dependencyChanged && !isForced && isSatisfied(diffs, step)) return 'satisfied';
     const skip = skips.get(step.id);
     if (skip) {
       emit({ type: 'step-skipped', step: step.id, by: skip.by, decided: skip.at });
       return 'skipped';
     }
-    // from here on there may be data: on disk before kubeadm starts
+    // the cluster may hold data from here on, so record that before kubeadm starts
     if (step.title === init.title) {
       await store.keep({ ...deployment.recording.atBegin, stage: 'founding' });
       await store.replicate(signal);
     }
-    const told = boundedOutput((event) => emit({ ...event, step: step.id }));
-    const context = { ...contextOf(step.host, told, signal), ...means };
-    const lost = new Set<string>();
-    const waiting = (host: string) => {
-      lost.add(host);
+    const output = boundedOutput((event) => emit({ ...event, step: step.id }));
+    const context = { ...contextOf(step.host, output, signal), ...contextExtras };
+    const lostHosts = new Set<string>();
+    const onWaiting = (host: string) => {
+      lostHosts.add(host);
       emit({ type: 'step-waiting', step: step.id, what: unmet('connection', host) });
     };
-    const brought = await reconnecting.lasting(() => reconcile(step.resources, context), waiting, signal);
+    const reconciled = await reconnecting.lasting(() => reconcile(step.resources, context), onWaiting, signal);
     // changes from before a lost connection are not reported again afterwards
-    const outcome = lost.size > 0 ? 'changed' : brought;
+    const outcome = lostHosts.size > 0 ? 'changed' : reconciled;
     if (outcome === 'changed') touched.add(step.id);
     return outcome;
   };
 }
 
-/** The digests of all blobs that a host lacks. */
+/** The digests of all blobs that are missing on any host. */
 function neededBlobs({ plan, diffs }: Deployment): string[] {
-  const lacking = plan.steps.flatMap((step) => diffs.get(step.id) ?? []).filter(({ state }) => state === 'unsatisfied');
-  return [...new Set(lacking.flatMap(({ resource }) => kindOf(resource).blobs?.(resource) ?? []))];
+  const unsatisfied = plan.steps.flatMap((step) => diffs.get(step.id) ?? []).filter(({ state }) => state === 'unsatisfied');
+  return [...new Set(unsatisfied.flatMap(({ resource }) => kindOf(resource).blobs?.(resource) ?? []))];
 }
 
 /** Starts to send the blobs that a deployment needs to its hosts. */
-function supplyOf(deployment: Deployment, signal: AbortSignal): Promise<Supply | undefined> {
+function startBlobSupply(deployment: Deployment, signal: AbortSignal): Promise<Supply | undefined> {
   const { fleet, site, bundle, spec } = deployment;
   const { distribution } = spec;
   return startSupply({ nodes: site.nodes, fleet, blobs: bundle, wants: needsOf(deployment), distribution }, signal);
 }
 
-async function monitorOf({ monitoring, fleet: { nodes }, site }: Deployment, signal: AbortSignal): Promise<Monitor | undefined> {
+async function startAvailabilityMonitor(
+  { monitoring, fleet: { nodes }, site }: Deployment,
+  signal: AbortSignal,
+): Promise<Monitor | undefined> {
   const master = nodes.get(site.first.name);
   return (
     monitoring && master && startMonitor(monitoring, (host) => nodes.get(host)?.dial, await adminCredentials(master, signal))

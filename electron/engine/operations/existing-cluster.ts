@@ -1,5 +1,6 @@
 import type { ClusterRecord } from '../../../shared/cluster/record.ts';
-import { type ClusterState, stateOf } from '../../../shared/cluster/state.ts';
+import { answeringMasters, type ClusterState, stateOf } from '../../../shared/cluster/state.ts';
+import type { Observed } from '../../../shared/model/observed.ts';
 import type { ClusterSpec } from '../../../shared/spec/cluster-spec.ts';
 import { problem, throwAll } from '../../../shared/problems/problem.ts';
 import { withAccessOf } from '../../../shared/spec/with-access.ts';
@@ -9,70 +10,76 @@ import { recordOf } from '../cluster/record.ts';
 import type { Fleet } from '../hosts/fleet.ts';
 import { endedRecord, readRecord } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
-import { firstAsked } from './first-asked.ts';
 import { noBundle } from '../bundle/no-bundle.ts';
 import { refuseStale } from './current-record.ts';
 
-/** An existing cluster, with the names that are in its record. */
+/** An existing cluster, with the node names from its record. */
 export interface ExistingCluster {
+  /** What was observed on the hosts. */
   readonly look: Observation;
   readonly record: ClusterRecord;
   readonly state: ClusterState;
   readonly site: Site;
-  /** Its state in a later look. */
-  readonly stateIn: (look: Observation) => ClusterState;
+  /** Derives the cluster's state from a later observation. */
+  readonly stateIn: (observation: Observation) => ClusterState;
 }
 
 /**
- * Every host of the cluster, with the present way to connect to it. A node whose row was deleted from the spec still belongs to
- * the cluster; it is reached as in the latest apply.
- * @param also names of rows that are in the present spec but not in the cluster
+ * The recorded spec of the cluster, with the current SSH settings. A node that was deleted from the spec still belongs to the
+ * cluster, and keeps the SSH settings of the latest apply.
+ * @param extraHosts nodes that are in the current spec but not in the cluster
  */
 export async function reachableSpec(
   workspace: Workspace,
-  today: ClusterSpec,
-  also: readonly string[] = [],
+  current: ClusterSpec,
+  extraHosts: readonly string[] = [],
 ): Promise<ClusterSpec> {
   const record = (await readRecord(workspace.dir)) ?? (await endedRecord(workspace));
-  return record?.stage === 'standing' ? withAccessOf(record.spec, today, also) : today;
+  return record?.stage === 'standing' ? withAccessOf(record.spec, current, extraHosts) : current;
 }
 
 /**
- * Looks at the cluster of a workspace; undefined if its deployment was never completed. The names are those in the record, even
- * if a host or the spec has other names now.
- * @throws {ProblemError} `check.other-cluster`, `cluster.identity-unknown`, `workspace.stale`; if no master was reached, why
+ * Observes the cluster of a workspace; returns only its state if there is no record. Node names come from the record, even if a
+ * host or the spec has been renamed since.
+ * @throws {ProblemError} `check.other-cluster`, `cluster.identity-unknown`, `workspace.stale`; SSH problems if no master answers
  */
 export async function findCluster(
   workspace: Workspace,
   spec: ClusterSpec,
   fleet: Fleet,
   signal: AbortSignal,
-  also: readonly string[] = [],
-  ended?: ClusterRecord,
+  extraHosts: readonly string[] = [],
+  deletedRecord?: ClusterRecord,
 ): Promise<ExistingCluster | { readonly state: ClusterState }> {
-  const look = await observeCluster(spec, fleet, signal);
-  refuseStrangers(workspace, look.facts);
-  const record = (await recordOf(workspace, look)) ?? ended;
+  const observation = await observeCluster(spec, fleet, signal);
+  refuseForeignHosts(workspace, observation.facts);
+  const record = (await recordOf(workspace, observation)) ?? deletedRecord;
   const { uid } = workspace.cluster;
-  const state = stateOf(uid, record, look.observed);
+  const state = stateOf(uid, record, observation.observed);
   if (record === undefined) return { state };
-  if (!record.nodes.some(({ name, master }) => master && look.facts.has(name))) throwAll(fleet.unreachable);
-  await refuseStale(workspace, record, fleet, look.observed, signal);
-  const known = { record, first: firstAsked(look.observed, record) };
-  const site = siteOf(withAccessOf(record.spec, spec, also), uid, look.facts, noBundle.manifest, known);
-  return { look, record, state, site, stateIn: ({ observed }) => stateOf(uid, record, observed) };
+  if (!record.nodes.some(({ name, master }) => master && observation.facts.has(name))) throwAll(fleet.unreachable);
+  await refuseStale(workspace, record, fleet, observation.observed, signal);
+  const knownState = { record, first: firstAsked(observation.observed, record) };
+  const site = siteOf(withAccessOf(record.spec, spec, extraHosts), uid, observation.facts, noBundle.manifest, knownState);
+  return { look: observation, record, state, site, stateIn: ({ observed }) => stateOf(uid, record, observed) };
 }
 
 /**
- * Refuses hosts that belong to another cluster. A host without a mark is accepted: its disk was replaced, which the cluster's
- * state shows.
+ * Refuses hosts that belong to another cluster. A host without a cluster marker is accepted: its disk was replaced, which the
+ * cluster's state shows.
  * @throws {ProblemError} `check.other-cluster`
  */
-function refuseStrangers({ cluster }: Workspace, facts: Observation['facts']): void {
-  const strangers = [...facts].flatMap(([host, { cluster: found }]) =>
+function refuseForeignHosts({ cluster }: Workspace, facts: Observation['facts']): void {
+  const problems = [...facts].flatMap(([host, { cluster: found }]) =>
     found === undefined || found === cluster.uid
       ? []
       : [problem('check.other-cluster', { found, expected: cluster.uid }, { host })],
   );
-  throwAll(strangers);
+  throwAll(problems);
+}
+
+/** Picks the master to query about the cluster: the bootstrap master, or another one if that does not answer. */
+export function firstAsked(observed: Observed, record: ClusterRecord | undefined): string | undefined {
+  const answering = answeringMasters(observed);
+  return record !== undefined && answering.includes(record.founder) ? record.founder : answering[0];
 }

@@ -21,8 +21,8 @@ import { withServer } from '../secrets/pki/kubeconfig.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /**
- * Phase 15 on the operator's machine: writes the administrator's kubeconfig, the certificates and every configuration file into
- * the workspace's `exports`, readable by its owner only. Files with private keys are left out.
+ * Writes the admin kubeconfig, the certificates and every configuration file into the workspace's `exports`, readable by the
+ * owner only. Configuration files that hold secrets are left out.
  */
 export async function handOver({
   workspace,
@@ -47,24 +47,24 @@ export async function handOver({
       return text === undefined ? [] : [[join('hosts', host, resource.path.replaceAll(':', '_')), text] as const];
     }),
   );
-  await keepAll(workspace, [...certificates, ...configuration]);
+  await writeExports(workspace, [...certificates, ...configuration]);
 }
 
 /**
- * Writes the administrator's kubeconfig, with the address that the API has now: without an address that the masters share it is that
- * of one of them, which may have left. Returns the cluster's certificates; undefined, and no file, if the workspace has none.
+ * Writes the admin kubeconfig with the current API address: without a VIP or load balancer that is the address of one master,
+ * which may have been removed. Returns the cluster's PKI; if the workspace has none, returns undefined and writes nothing.
  */
 export async function handOverKubeconfig(workspace: Workspace, spec: ClusterSpec): Promise<ClusterPki | undefined> {
   const pki = await savedMaterial(workspace);
   const kubeconfig = pki?.secrets[pkiNames.admin.kubeconfig];
   if (kubeconfig === undefined) return undefined;
-  const present = withServer(kubeconfig, outsideUrl(spec));
+  const updated = withServer(kubeconfig, outsideUrl(spec));
   await makeDirectory(workspace.exports);
-  await writeDurably(join(workspace.exports, 'admin.conf'), present, 0o600);
+  await writeDurably(join(workspace.exports, 'admin.conf'), updated, 0o600);
   return pki;
 }
 
-/** Writes the report and the page for the rack into the workspace's `exports`, in both languages. */
+/** Writes the report and the shutdown instructions into the workspace's `exports`, in both languages. */
 export async function writeReport(
   workspace: Workspace,
   spec: ClusterSpec,
@@ -72,11 +72,11 @@ export async function writeReport(
   signal: AbortSignal,
 ): Promise<Report> {
   const report = await gatherReport(workspace, spec, health, signal);
-  await keepAll(workspace, [...reportFiles(report), ...powerSheets(spec, report.practice === true)]);
+  await writeExports(workspace, [...reportFiles(report), ...powerSheets(spec, report.practice === true)]);
   return report;
 }
 
-/** The result of `handOver.summary`. With a health check it has the report, which is also written into `exports`. */
+/** The result of `handOver.summary`. Given a health check it includes the report, which is also written into `exports`. */
 export async function handOverSummary(
   workspace: Workspace,
   spec: ClusterSpec,
@@ -92,55 +92,56 @@ export async function handOverSummary(
     kubernetes: report.cluster.kubernetes,
     nodes: report.nodes.map(({ name, address, roles }) => ({ name, address, roles: [...roles] })),
     certificates: [...report.certificates],
-    files: await filesOf(workspace.exports),
+    files: await listFiles(workspace.exports),
     owner: report.owner ?? '',
     project: report.project ?? { customer: '', project: '' },
     report: health ? reportText(report, language, 'window') : '',
   };
 }
 
-async function keepAll(
+async function writeExports(
   workspace: Workspace,
   files: readonly (readonly [path: string, content: string | Buffer])[],
 ): Promise<void> {
   const directories = new Set(files.map(([path]) => dirname(join(workspace.exports, path))));
   for (const directory of directories) await makeOwnDirectory(workspace.dir, directory);
-  await Promise.all(files.map(([path, content]) => keep(join(workspace.exports, path), Buffer.from(content))));
+  await Promise.all(files.map(([path, content]) => writeIfChanged(join(workspace.exports, path), Buffer.from(content))));
 }
 
-/** Most files are the same after every run. Those are left alone: reading them is much faster than syncing them. */
-async function keep(path: string, content: Buffer): Promise<void> {
-  const there = await lstat(path).catch(() => undefined);
-  const isAlike = there?.isFile() === true && there.size === content.length && (there.mode & 0o777) === 0o600;
-  if (!isAlike || (await readPlain(path))?.equals(content) !== true) await writeDurably(path, content, 0o600);
+/** Most files are unchanged after a run, and reading them is much faster than an fsync. */
+async function writeIfChanged(path: string, content: Buffer): Promise<void> {
+  const stats = await lstat(path).catch(() => undefined);
+  const mayBeEqual = stats?.isFile() === true && stats.size === content.length && (stats.mode & 0o777) === 0o600;
+  if (!mayBeEqual || (await readPlain(path))?.equals(content) !== true) await writeDurably(path, content, 0o600);
 }
 
-/** The size of a piece of a file, in bytes: a multiple of three, so that pieces of base64 can be joined. */
-const piece = 192 * 1024;
+/** A multiple of three, so that base64-encoded chunks can be concatenated. */
+const chunkBytes = 192 * 1024;
 
 /**
- * A file in the workspace's `exports`, in pieces.
- * @param file its path from there, as `handOverSummary` has it
+ * Streams a file from the workspace's `exports`.
+ * @param file its relative path, as `handOverSummary` lists it
  * @throws {ProblemError} `workspace.unusable` for anything that is not such a file
  */
 export async function* readExport(workspace: Workspace, file: string, signal: AbortSignal): AsyncGenerator<Buffer, undefined> {
   const path = join(workspace.exports, file);
-  const known = await filesOf(workspace.exports);
-  const handle = known.some((one) => one.path === file) ? await openPlain(path) : undefined;
+  const known = await listFiles(workspace.exports);
+  const handle = known.some((entry) => entry.path === file) ? await openPlain(path) : undefined;
   if (handle === undefined) throw new ProblemError(problem('workspace.unusable', { path, reason: 'ENOENT' }));
   try {
-    for await (const bytes of handle.createReadStream({ highWaterMark: piece, signal })) yield Buffer.from(bytes as Uint8Array);
+    for await (const bytes of handle.createReadStream({ highWaterMark: chunkBytes, signal }))
+      yield Buffer.from(bytes as Uint8Array);
   } finally {
     await handle.close().catch(() => undefined);
   }
 }
 
-/** Every file below a directory with its size, by paths from there. */
-async function filesOf(directory: string): Promise<{ path: string; size: number }[]> {
+/** Lists all files below a directory, with relative paths and sizes. */
+async function listFiles(directory: string): Promise<{ path: string; size: number }[]> {
   const entries = await readdir(directory, { recursive: true, withFileTypes: true }).catch((error: unknown) =>
     Promise.reject(unusable(directory, error)),
   );
-  // a file that another request is writing has another name a moment later
+  // skip temporary files: another request is writing them and will rename them
   const paths = entries
     .filter((entry) => entry.isFile() && !entry.name.endsWith('.tmp'))
     .map(({ parentPath, name }) => join(parentPath, name));

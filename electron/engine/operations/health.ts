@@ -14,12 +14,12 @@ import { printable } from '../../runtime/printable.ts';
 import { cutLine } from '../ssh/evidence.ts';
 import type { Deployment } from './deployment.ts';
 
-// How operations use the health check: before their first step, and as their last.
+// How operations use the health check: before their first step, and as their last step.
 
 export const asWarnings = (problems: readonly Problem[]): Finding[] =>
-  problems.map((one) => ({ check: 'health', ...warning(one) }));
+  problems.map((cause) => ({ check: 'health', ...warning(cause) }));
 
-/** The warnings of the health check for a plan. @throws {ProblemError} the findings that the plan would turn into an outage or a loss */
+/** The health warnings for a plan. @throws {ProblemError} the findings that the plan would turn into an outage or data loss */
 export function healthWarnings(
   health: Checked['health'],
   { plan, diffs, site }: Pick<Deployment, 'plan' | 'diffs' | 'site'>,
@@ -35,64 +35,67 @@ export function healthWarnings(
   return asWarnings(warnings);
 }
 
-/** Whether the operation's own warnings already say that this host is away, and what follows from that. */
-export const repeats = ({ code, host }: Problem, own: readonly Problem[]): boolean =>
-  (code === 'health.host-unreachable' || code === 'health.host-emptied') && own.some((one) => one.host === host);
+/** Whether the operation's own warnings already report this host as unreachable or wiped. */
+export const repeats = ({ code, host }: Problem, operationWarnings: readonly Problem[]): boolean =>
+  (code === 'health.host-unreachable' || code === 'health.host-emptied') &&
+  operationWarnings.some((other) => other.host === host);
 
-const credentials = /((?:password|passwd|secret|token|auth)\w*["']?\s*[=:]\s*)\S.*|(?<=:\/\/)[^/\s]*@/gi;
-const mostDiffLines = 40;
+const credentialPattern = /((?:password|passwd|secret|token|auth)\w*["']?\s*[=:]\s*)\S.*|(?<=:\/\/)[^/\s]*@/gi;
+const maxDiffLines = 40;
 
-/** The manual edits, each with its diff. What looks like a password is masked, because warnings are stored with the run. */
+/** The manual edits, each with its diff. Anything like a password is masked, because warnings are stored with the run. */
 export function editsShown(health: Checked['health']): Problem[] {
-  return (health?.diagnoses ?? []).flatMap(({ problem: found }) => {
-    if (found.code === 'drift.manifest-foreign') return [found];
-    const examined = found.code === 'drift.file-edited' && health?.nodes.find(({ node }) => node.name === found.host);
+  return (health?.diagnoses ?? []).flatMap(({ problem: drift }) => {
+    if (drift.code === 'drift.manifest-foreign') return [drift];
+    const examined = drift.code === 'drift.file-edited' && health?.nodes.find(({ node }) => node.name === drift.host);
     if (!examined) return [];
-    const path = String(found.params['path']);
+    const path = String(drift.params['path']);
     const [before, after] = [entriesOf(examined)[path]?.text, examined.seen.texts.get(path)];
     const lines = before === undefined || after === undefined ? [] : (lineDiff(before, after) ?? '').split('\n');
     const shown = lines
-      .slice(0, mostDiffLines)
-      .map((line) => line.replace(credentials, (_, key: string | undefined) => `${key ?? ''}********`));
-    return [{ ...found, evidence: shown.map((line) => cutLine(printable(line))) }];
+      .slice(0, maxDiffLines)
+      .map((line) => line.replace(credentialPattern, (_, key: string | undefined) => `${key ?? ''}********`));
+    return [{ ...drift, evidence: shown.map((line) => cutLine(printable(line))) }];
   });
 }
 
 const pauseMs = 2000;
-const mostProblems = 20;
+const maxProblems = 20;
 
-/** The same contexts, which can also make the test `cluster-healthy`. */
+/** Extends the contexts with the `cluster-healthy` health check. */
 export function withHealthGate(
   contextOf: Deployment['contextOf'],
   { workspace, fleet }: Pick<Deployment, 'workspace' | 'fleet'>,
   record: ClusterRecord,
 ): Deployment['contextOf'] {
-  const untilHealthy = async (
+  const waitUntilHealthy = async (
     excused: readonly string[],
     seconds: number,
     { node, emit, signal }: ResourceContext,
   ): Promise<void> => {
     const deadline = new Deadline(seconds, node);
-    for (let told = ''; ;) {
+    for (let lastMessage = ''; ;) {
       const { health } = await checkCluster(workspace, record.spec, fleet, signal, { record });
       const faults = (health?.diagnoses ?? []).filter(({ severity }) => severity !== 'advice');
       if (faults.length === 0) return;
-      // what may pass follows from a fault of the same host that will not
-      const stuck = faults.flatMap(
+      // a transient fault on a host that also has a permanent one will not clear
+      const brokenHosts = faults.flatMap(
         ({ severity, mayPass, problem: { host } }) => (severity === 'critical' && !mayPass && host) || [],
       );
-      const passing = faults.filter(({ mayPass, problem: { host = '' } }) => mayPass && ![...excused, ...stuck].includes(host));
-      deadline.reached(passing.map(({ problem: { code, host } }) => `${code} ${host ?? ''}`).join());
-      if (passing.length === 0 || deadline.passed)
+      const transient = faults.filter(
+        ({ mayPass, problem: { host = '' } }) => mayPass && ![...excused, ...brokenHosts].includes(host),
+      );
+      deadline.reached(transient.map(({ problem: { code, host } }) => `${code} ${host ?? ''}`).join());
+      if (transient.length === 0 || deadline.passed)
         throw new ProblemError(
           problem('health.not-healthy', { count: faults.length }),
-          ...faults.slice(0, mostProblems).map((one) => one.problem),
+          ...faults.slice(0, maxProblems).map((fault) => fault.problem),
         );
-      const what = waitingFor([
-        ...new Set(passing.map(({ problem: { host = record.spec.name } }) => unmet('not-healthy', host))),
+      const message = waitingFor([
+        ...new Set(transient.map(({ problem: { host = record.spec.name } }) => unmet('not-healthy', host))),
       ]);
-      if (what !== told) emit({ type: 'step-waiting', what });
-      told = what;
+      if (message !== lastMessage) emit({ type: 'step-waiting', what: message });
+      lastMessage = message;
       await sleep(node.pace.pauseMs(workspace.cluster.practice ? pauseMs / 10 : pauseMs), undefined, { signal });
     }
   };
@@ -100,10 +103,10 @@ export function withHealthGate(
     const context = contextOf(host, emit, signal);
     return {
       ...context,
-      prove: (resource, given) =>
+      prove: (resource, checkContext) =>
         resource.proof.name === 'cluster-healthy'
-          ? untilHealthy(resource.proof.excused, resource.timeoutSeconds, given)
-          : context.prove(resource, given),
+          ? waitUntilHealthy(resource.proof.excused, resource.timeoutSeconds, checkContext)
+          : context.prove(resource, checkContext),
     };
   };
 }

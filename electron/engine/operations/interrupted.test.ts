@@ -16,17 +16,17 @@ afterEach(() => practice.close());
 interface Case {
   readonly title: string;
   readonly hosts: readonly [masters: number, workers: number];
-  /** Whether it is the same for every topology of etcd, so that one is enough. */
+  /** Set if the etcd topology makes no difference, so that one is enough. */
   readonly anyEtcd?: true;
-  /** The hosts that are no nodes before it. */
+  /** Hosts that are not nodes before the operation. */
   readonly joining?: readonly string[];
-  /** The hosts that are no nodes after it, and are as they were before the deployment. */
+  /** Hosts that are not nodes afterwards, and are back in their original state. */
   readonly cleaned?: readonly string[];
-  /** The hosts that are no nodes after it, and stay off. */
+  /** Hosts that are not nodes afterwards, and stay powered off. */
   readonly lost?: readonly string[];
-  /** Does it, given the spec of all hosts. */
+  /** Runs the operation; receives the spec with all hosts. */
   readonly run: (spec: ClusterSpec) => Promise<Interruption[]>;
-  /** Some kinds of the steps at which it must be interrupted. */
+  /** Step kinds at which it must have been interrupted. */
   readonly kinds: readonly string[];
 }
 
@@ -39,9 +39,9 @@ const operate = (request: OperationRequest, spec: ClusterSpec, earlier?: readonl
   interrupted((options) => practice.operate(request, { spec, ...options }), earlier);
 
 const backUp = { operation: 'back-up', name: '20260131-093005' } as const;
-const cleaning = ['clean', 'as-before', 'forget'];
-const adding = ['prepare', 'runtime', 'kubernetes', 'images', 'join', 'hand-over'];
-const replacing = ['leave-etcd', 'remove-node', 'follow', ...adding];
+const cleanSteps = ['clean', 'as-before', 'forget'];
+const joinSteps = ['prepare', 'runtime', 'kubernetes', 'images', 'join', 'hand-over'];
+const replaceSteps = ['leave-etcd', 'remove-node', 'follow', ...joinSteps];
 
 const cases: readonly Case[] = [
   {
@@ -50,32 +50,32 @@ const cases: readonly Case[] = [
     anyEtcd: true,
     joining: ['worker-2', 'worker-3', 'worker-4'],
     run: apply,
-    kinds: adding,
+    kinds: joinSteps,
   },
   {
-    title: 'two masters join three',
+    title: 'two masters join three existing ones',
     hosts: [5, 0],
     joining: ['master-4', 'master-5'],
     run: apply,
-    kinds: [...adding, 'certificates', 'endpoint'],
+    kinds: [...joinSteps, 'certificates', 'endpoint'],
   },
   {
-    title: 'two masters of five leave at once',
+    title: 'two of five masters are removed at once',
     hosts: [5, 0],
     cleaned: ['master-1', 'master-4'],
     run: (spec) => operate({ operation: 'leave', nodes: ['master-1', 'master-4'] }, spec),
-    kinds: ['keep-backup', 'drain', 'leave-etcd', ...cleaning, 'remove-node', 'follow'],
+    kinds: ['keep-backup', 'drain', 'leave-etcd', ...cleanSteps, 'remove-node', 'follow'],
   },
   {
-    title: 'a worker leaves',
+    title: 'a worker is removed',
     hosts: [1, 2],
     anyEtcd: true,
     cleaned: ['worker-2'],
     run: (spec) => operate({ operation: 'leave', nodes: ['worker-2'] }, spec),
-    kinds: ['keep-backup', 'drain', ...cleaning, 'remove-node', 'follow'],
+    kinds: ['keep-backup', 'drain', ...cleanSteps, 'remove-node', 'follow'],
   },
   {
-    title: 'a worker that is gone is removed',
+    title: 'a lost worker is removed',
     hosts: [1, 2],
     anyEtcd: true,
     lost: ['worker-2'],
@@ -92,7 +92,7 @@ const cases: readonly Case[] = [
       await practice.harm('master-1').reinstall();
       return [...(await operate({ operation: 'leave', nodes: ['master-1'], gone: 'replaced' }, spec)), ...(await apply(spec))];
     },
-    kinds: replacing,
+    kinds: replaceSteps,
   },
   {
     title: 'a master is replaced at another address',
@@ -104,23 +104,23 @@ const cases: readonly Case[] = [
       const spec = without(all, ['master-3']);
       return [...(await operate({ operation: 'leave', nodes: ['master-3'], gone: 'replaced' }, spec)), ...(await apply(spec))];
     },
-    kinds: replacing,
+    kinds: replaceSteps,
   },
   {
     title: 'all hosts are reset',
     hosts: [3, 1],
     cleaned: ['master-1', 'master-2', 'master-3', 'worker-1'],
     run: (spec) => operate({ operation: 'reset', cluster: spec.name }, spec),
-    kinds: ['keep-backup', ...cleaning],
+    kinds: ['keep-backup', ...cleanSteps],
   },
   {
-    title: 'a backup is made',
+    title: 'a backup is taken',
     hosts: [3, 0],
     run: async (spec) => {
-      const made = await operate(backUp, spec);
+      const interruptions = await operate(backUp, spec);
       expect(await listBackups(practice.workspace)).toMatchObject([{ name: backUp.name }]);
       for (const { name } of spec.nodes) expect((await practice.run(name, 'ls', layout.snapshots)).output).toBe('');
-      return made;
+      return interruptions;
     },
     kinds: ['take-snapshot', 'keep-backup'],
   },
@@ -128,9 +128,9 @@ const cases: readonly Case[] = [
     title: 'the cluster is shut down and started',
     hosts: [3, 1],
     run: async (spec) => {
-      const made = await operate({ operation: 'shut-down' }, spec);
+      const interruptions = await operate({ operation: 'shut-down' }, spec);
       expect(await runningOn(practice)).toEqual([]);
-      return [...made, ...(await operate({ operation: 'start' }, spec))];
+      return [...interruptions, ...(await operate({ operation: 'start' }, spec))];
     },
     kinds: ['keep-backup', 'stop-workloads', 'stop-system-pods', 'stop-etcd', 'start-node'],
   },
@@ -141,15 +141,15 @@ const cases: readonly Case[] = [
       expect((await practice.operate(backUp, { spec })).problems).toEqual([]);
       await kubectl(practice, 'master-1', 'delete', 'namespace', 'sentinel');
       expect((await shownOn(practice, 'master-2'))?.namespaces).not.toContain('sentinel');
-      const made: Interruption[] = [];
-      // of steps that run side by side, only the first to end is followed by an interruption: the next restore takes the others
-      for (let round = 1; made.length < 20; round++) {
+      const interruptions: Interruption[] = [];
+      // of parallel steps, only the first to finish is followed by an interruption; the next restore covers the others
+      for (let round = 1; interruptions.length < 20; round++) {
         const request = { operation: 'restore', backup: backUp.name, ordered: `20260201-0000${10 + round}` } as const;
-        const more = await operate({ ...request, cluster: spec.name }, spec, made);
-        expect(more, `interrupted only ${made.length} times`).not.toEqual([]);
-        made.push(...more);
+        const more = await operate({ ...request, cluster: spec.name }, spec, interruptions);
+        expect(more, `interrupted only ${interruptions.length} times`).not.toEqual([]);
+        interruptions.push(...more);
       }
-      return made;
+      return interruptions;
     },
     kinds: ['bring-snapshot', 'stop-control-plane', 'restore-etcd', 'start-etcd', 'start-control-plane', 'restart-kubelet'],
   },
@@ -158,9 +158,9 @@ const cases: readonly Case[] = [
     hosts: [3, 0],
     run: async (spec) => {
       practice.harm('master-1').fillEtcd({ live: 0.1, history: 0.9 });
-      const made = await operate({ operation: 'defrag', ordered: '20260131-093005' }, spec);
+      const interruptions = await operate({ operation: 'defrag', ordered: '20260131-093005' }, spec);
       for (const { name } of spec.nodes) expect(practice.harm(name).readFile(keepalivedPaths.aside)).toBeUndefined();
-      return made;
+      return interruptions;
     },
     kinds: ['defragment', 'serve-again', 'clear-progress'],
   },
@@ -171,34 +171,34 @@ const cases: readonly Case[] = [
       const certificates = () =>
         ['master-1', 'master-2', 'master-3'].map((host) => practice.harm(host).readFile(`${layout.kubernetesPki}/apiserver.crt`));
       const before = certificates();
-      const made = await interrupted((options) => practice.renew({ spec, ...options }));
+      const interruptions = await interrupted((options) => practice.renew({ spec, ...options }));
       expect(certificates().filter((text) => before.includes(text))).toEqual([]);
-      return made;
+      return interruptions;
     },
     kinds: ['renew', 'take-part', 'renew-kubelet'],
   },
 ];
 
-const rows = cases.flatMap((one) =>
-  (one.anyEtcd ? (['external'] as const) : (['external', 'stacked'] as const)).map(
-    (topology) => [one.title, topology, one] as const,
+const rows = cases.flatMap((testCase) =>
+  (testCase.anyEtcd ? (['external'] as const) : (['external', 'stacked'] as const)).map(
+    (topology) => [testCase.title, topology, testCase] as const,
   ),
 );
 
-it.each(rows)('%s in spite of an interruption after every step: %s etcd', async (_, topology, one) => {
-  const { hosts, joining = [], cleaned = [], lost = [] } = one;
+it.each(rows)('%s despite an interruption after every step: %s etcd', async (_, topology, testCase) => {
+  const { hosts, joining = [], cleaned = [], lost = [] } = testCase;
   const saved = await savedCluster(...hosts, { topology, spare: joining });
   practice = saved.practice;
   const all = { ...practice.spec, etcd: { ...practice.spec.etcd, topology } };
   const disks = () => cleaned.map((host) => [host, practice.harm(host).disks()]);
-  const untouched = cleaned.map((host) => [host, saved.before.get(host)]);
+  const originalDisks = cleaned.map((host) => [host, saved.before.get(host)]);
   await makeSentinel(practice, 'master-1');
   const { uid } = (await shownOn(practice, 'master-1')) ?? expect.unreachable();
 
-  const made = await one.run(all);
-  expect(stepsHit(made).map((step) => step.split('/')[0])).toEqual(expect.arrayContaining([...one.kinds]));
+  const interruptions = await testCase.run(all);
+  expect(stepsHit(interruptions).map((step) => step.split('/')[0])).toEqual(expect.arrayContaining([...testCase.kinds]));
 
-  expect(disks()).toEqual(untouched);
+  expect(disks()).toEqual(originalDisks);
   const spec = without(all, [...cleaned, ...lost]);
   const names = spec.nodes.map(({ name }) => name);
   const record = await readRecord(practice.workspace.dir);

@@ -12,23 +12,23 @@ import { readRecord } from '../workspace/record.ts';
 let practice: Practice;
 afterEach(() => practice.close());
 
-const leave = (...nodes: string[]) => ({ operation: 'leave', nodes }) as const;
+const removal = (...nodes: string[]) => ({ operation: 'leave', nodes }) as const;
 const without = (name: string) => ({ ...practice.spec, nodes: practice.spec.nodes.filter((row) => row.name !== name) });
-const nodesOf = async () => (await shownOn(practice, 'master-1'))?.nodes.map(({ name }) => name);
+const nodeNames = async () => (await shownOn(practice, 'master-1'))?.nodes.map(({ name }) => name);
 const refusals = (attempt: Promise<unknown>): Promise<unknown> =>
   attempt.then(
     () => 'none',
     (error: unknown) => (error instanceof ProblemError ? error.problems.map(({ code, host = '' }) => `${code} ${host}`) : error),
   );
 
-/** Takes a deployed cluster, and returns the state of its hosts before the deployment. */
-async function cluster(masters = 1, workers = 2) {
+/** Loads a deployed cluster, and returns the state of its hosts' disks before the deployment. */
+async function setUpCluster(masters = 1, workers = 2) {
   const saved = await savedCluster(masters, workers);
   practice = saved.practice;
   return saved.before;
 }
 
-const web = (node: string) => `
+const webWithBudget = (node: string) => `
 apiVersion: apps/v1
 kind: Deployment
 metadata: { name: web, namespace: default }
@@ -47,66 +47,68 @@ metadata: { name: web, namespace: default }
 spec: { minAvailable: 2, selector: { matchLabels: { k8s-app: web } } }
 `;
 
-describe('a worker that leaves', () => {
-  it('is removed from the cluster, its host is as before, and its name is on no other host', async () => {
-    const before = await cluster();
-    expect(await practice.operate(leave('worker-2'))).toMatchObject({ outcome: 'success', problems: [] });
-    expect(await nodesOf()).toEqual(['master-1', 'worker-1']);
+describe('removing a worker', () => {
+  it('deletes the node, cleans its host, and removes its name from the other hosts', async () => {
+    const before = await setUpCluster();
+    expect(await practice.operate(removal('worker-2'))).toMatchObject({ outcome: 'success', problems: [] });
+    expect(await nodeNames()).toEqual(['master-1', 'worker-1']);
     expect(practice.harm('worker-2').disks()).toEqual(before.get('worker-2'));
     expect(practice.harm('master-1').readFile('/etc/hosts')).not.toContain('worker-2');
     expect((await readRecord(practice.workspace.dir))?.nodes.map(({ name }) => name)).toEqual(['master-1', 'worker-1']);
     expect(await practice.workspace.readSpec()).not.toContain('worker-2');
   });
 
-  it('can join again, and until then an apply changes nothing', async () => {
-    await cluster();
-    await practice.operate(leave('worker-2'));
+  it('leaves nothing for the next apply to change, and lets the worker rejoin', async () => {
+    await setUpCluster();
+    await practice.operate(removal('worker-2'));
     expect(await practice.deploy({ spec: without('worker-2') })).toMatchObject({ result: { outcome: 'success' }, changes: 0 });
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
-    expect(await nodesOf()).toEqual(['master-1', 'worker-1', 'worker-2']);
+    expect(await nodeNames()).toEqual(['master-1', 'worker-1', 'worker-2']);
   });
 
-  it('waits for a disruption budget, which is named, and leaves without its pods if that is requested', async () => {
-    await cluster();
-    practice.harm('master-1').writeFile('/root/web.yaml', web('worker-2'));
+  it('reports the PodDisruptionBudget that blocks the drain, and succeeds if the drain is skipped', async () => {
+    await setUpCluster();
+    practice.harm('master-1').writeFile('/root/web.yaml', webWithBudget('worker-2'));
     await kubectl(practice, 'master-1', 'apply', '-f', '/root/web.yaml');
-    const held = await practice.operate(leave('worker-2'));
-    expect(held).toMatchObject({
+    const blocked = await practice.operate(removal('worker-2'));
+    expect(blocked).toMatchObject({
       outcome: 'failed',
       problems: [{ code: 'leave.held-up', params: { budgets: ['default/web'] } }],
     });
-    expect(await nodesOf()).toContain('worker-2');
+    expect(await nodeNames()).toContain('worker-2');
     const skipped = [{ step: 'drain/worker-2', by: 'li@laptop', at: 7 }];
-    expect(await practice.operate(leave('worker-2'), { skipped })).toMatchObject({
+    expect(await practice.operate(removal('worker-2'), { skipped })).toMatchObject({
       outcome: 'success',
       skipped: ['drain/worker-2'],
     });
-    expect(await nodesOf()).not.toContain('worker-2');
+    expect(await nodeNames()).not.toContain('worker-2');
   });
 
-  it('is removed and cleaned like any other if its join was cut off, although its row is only in the latest apply', async () => {
+  it('cleans a worker whose join was interrupted, although only the latest apply lists it', async () => {
     practice = await practise(1, 2, 1000, 'memory');
     const before = practice.harm('worker-2').disks();
     expect((await practice.deploy({ spec: without('worker-2') })).result.problems).toEqual([]);
-    const cut = new AbortController();
+    const cancel = new AbortController();
     await practice.deploy({
-      signal: cut.signal,
-      observer: (event) => event.type === 'step-finished' && event.step === 'kubernetes/worker-2' && cut.abort(),
+      signal: cancel.signal,
+      observer: (event) => event.type === 'step-finished' && event.step === 'kubernetes/worker-2' && cancel.abort(),
     });
-    expect(await refusals(practice.operate(leave('worker-2'), { spec: without('worker-2') }))).toEqual(['cluster.row-removed ']);
-    expect(await practice.operate(leave('worker-2'))).toMatchObject({ outcome: 'success', problems: [] });
+    expect(await refusals(practice.operate(removal('worker-2'), { spec: without('worker-2') }))).toEqual([
+      'cluster.row-removed ',
+    ]);
+    expect(await practice.operate(removal('worker-2'))).toMatchObject({ outcome: 'success', problems: [] });
     expect(practice.harm('worker-2').disks()).toEqual(before);
   });
 });
 
-describe('a master that leaves', () => {
+describe('removing a master', () => {
   it.each(['external', 'stacked'] as const)(
-    'may be the founder, gives away what it holds, and may join again: %s etcd',
+    'works for the bootstrap master, which can rejoin later: %s etcd',
     async (topology) => {
       const saved = await savedCluster(3, 1, { topology });
       practice = saved.practice;
       const { spec, before } = saved;
-      expect(await practice.operate(leave('master-1'))).toMatchObject({ outcome: 'success', problems: [] });
+      expect(await practice.operate(removal('master-1'))).toMatchObject({ outcome: 'success', problems: [] });
       expect(practice.harm('master-1').disks()).toEqual(before.get('master-1'));
       expect((await shownOn(practice, 'master-2'))?.nodes.map(({ name }) => name)).toEqual(['master-2', 'master-3', 'worker-1']);
       expect(practice.harm('master-2').readFile('/etc/barque/keepalived/keepalived.conf')).not.toContain(
@@ -119,34 +121,34 @@ describe('a master that leaves', () => {
     },
   );
 
-  it('is refused if the other masters would have no majority', async () => {
-    await cluster(3, 0);
-    expect(await refusals(practice.operate(leave('master-1', 'master-2', 'master-3')))).toEqual(['leave.quorum ']);
+  it('is refused if the other masters would lose quorum', async () => {
+    await setUpCluster(3, 0);
+    expect(await refusals(practice.operate(removal('master-1', 'master-2', 'master-3')))).toEqual(['leave.quorum ']);
     practice.harm('master-3').cutPower();
-    expect(await refusals(practice.operate(leave('master-2')))).toEqual(['leave.quorum ']);
+    expect(await refusals(practice.operate(removal('master-2')))).toEqual(['leave.quorum ']);
   });
 
-  it('is removed without a connection to it if it is gone', async () => {
-    await cluster(3, 0);
+  it('needs no connection to a master that is declared gone', async () => {
+    await setUpCluster(3, 0);
     practice.harm('master-1').cutPower();
-    expect(await practice.operate({ ...leave('master-1'), gone: true })).toMatchObject({ outcome: 'success', problems: [] });
+    expect(await practice.operate({ ...removal('master-1'), gone: true })).toMatchObject({ outcome: 'success', problems: [] });
     expect(await practice.stateNow({ ...practice.spec, nodes: practice.spec.nodes.slice(1) })).toEqual({ kind: 'standing' });
   });
 });
 
-describe('a host that is gone', () => {
-  it('is removed from the cluster without a connection to it, but this is refused if it answers', async () => {
-    await cluster();
-    const gone = { ...leave('worker-2'), gone: true } as const;
+describe('a host that is declared gone', () => {
+  it('is removed without a connection to it, but only if it does not answer', async () => {
+    await setUpCluster();
+    const gone = { ...removal('worker-2'), gone: true } as const;
     expect(await refusals(practice.operate(gone))).toEqual(['leave.answers worker-2']);
     practice.harm('worker-2').cutPower();
-    expect(await refusals(practice.operate(leave('worker-2')))).toEqual(['leave.unreached worker-2']);
+    expect(await refusals(practice.operate(removal('worker-2')))).toEqual(['leave.unreached worker-2']);
     expect(await practice.operate(gone)).toMatchObject({ outcome: 'success', problems: [] });
-    expect(await nodesOf()).toEqual(['master-1', 'worker-1']);
+    expect(await nodeNames()).toEqual(['master-1', 'worker-1']);
   });
 
-  it('is recognised when it comes back, cannot join anything, and is cleaned by name', async () => {
-    const before = await cluster();
+  it('is refused by apply when it comes back, and can be reset by name', async () => {
+    const before = await setUpCluster();
     practice.harm('worker-2').cutPower();
     await practice.operate({ operation: 'leave', nodes: ['worker-2'], gone: true });
     await practice.harm('worker-2').start();
@@ -156,16 +158,16 @@ describe('a host that is gone', () => {
       problems: [],
     });
     expect(practice.harm('worker-2').disks()).toEqual(before.get('worker-2'));
-    expect(await nodesOf()).toEqual(['master-1', 'worker-1']);
+    expect(await nodeNames()).toEqual(['master-1', 'worker-1']);
   });
 });
 
-describe('a master that is replaced', () => {
-  const replaced = (name: string) => ({ ...leave(name), gone: 'replaced' }) as const;
-  const peersOn = (host: string) => practice.harm(host).readFile('/etc/barque/keepalived/keepalived.conf');
+describe('replacing a master', () => {
+  const replaced = (name: string) => ({ ...removal(name), gone: 'replaced' }) as const;
+  const keepalivedConfigOn = (host: string) => practice.harm(host).readFile('/etc/barque/keepalived/keepalived.conf');
   const addressOf = (host: string) => practice.hosts.all.find(({ name }) => name === host)?.nodeAddress;
 
-  it.each(['external', 'stacked'] as const)('joins again with a new disk, its row as it was: %s etcd', async (topology) => {
+  it.each(['external', 'stacked'] as const)('rejoins a reinstalled host under the same spec entry: %s etcd', async (topology) => {
     const saved = await savedCluster(3, 1, { topology });
     practice = saved.practice;
     const { spec } = saved;
@@ -177,7 +179,7 @@ describe('a master that is replaced', () => {
     expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
   });
 
-  it('gives its place to another host, and takes nothing from it when it comes back', async () => {
+  it('joins another host instead, and stays healthy when the old one comes back', async () => {
     ({ practice } = await savedCluster(4, 0, { spare: ['master-4'] }));
     const except = (name: string) => ({ ...practice.spec, nodes: practice.spec.nodes.filter((row) => row.name !== name) });
     practice.harm('master-3').cutPower();
@@ -186,12 +188,12 @@ describe('a master that is replaced', () => {
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
     await practice.harm('master-3').start();
     expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
-    // it hears who has the VIP
-    for (const host of ['master-1', 'master-2', 'master-4']) expect(peersOn(host)).toContain(addressOf('master-3'));
+    // the old host still receives VRRP adverts, so it does not claim the VIP
+    for (const host of ['master-1', 'master-2', 'master-4']) expect(keepalivedConfigOn(host)).toContain(addressOf('master-3'));
     expect(await refusals(practice.deploy())).toContain('cluster.left-before master-3');
   });
 
-  it('keeps its row where that names another host now', async () => {
+  it('keeps the spec entry if it now points to another host', async () => {
     practice = await practise(4, 0);
     const [first, second, third, fourth] = practice.spec.nodes;
     if (!first || !second || !third || !fourth) throw new Error('four masters');
@@ -203,7 +205,7 @@ describe('a master that is replaced', () => {
     expect(await practice.stateNow(spec)).toEqual({ kind: 'standing' });
   });
 
-  it('stays until its new host answers and passes the checks', async () => {
+  it('removes the old node only once the new host answers and passes preflight', async () => {
     const saved = await savedCluster(3, 1, { over: 'SSH' });
     practice = saved.practice;
     const { spec } = saved;
@@ -216,21 +218,21 @@ describe('a master that is replaced', () => {
     await practice.harm('master-3').reinstall();
     practice.hosts.inject('master-3', 'clock-skewed');
     expect(await refusals(practice.operate(request, { spec }))).toContain('leave.successor-unfit ');
-    expect(await nodesOf()).toContain('master-3');
+    expect(await nodeNames()).toContain('master-3');
     practice.hosts.mend('master-3', 'clock-skewed');
     expect(await practice.operate(request, { spec })).toMatchObject({ outcome: 'success', problems: [] });
     expect((await practice.deploy({ spec })).result).toMatchObject({ outcome: 'success', problems: [] });
   });
 
-  it('is refused while it works', async () => {
-    await cluster(3, 0);
+  it('is refused while the master is running', async () => {
+    await setUpCluster(3, 0);
     expect(await refusals(practice.operate(replaced('master-2')))).toEqual(['leave.answers master-2']);
   });
 });
 
 describe('a reset', () => {
-  it('ends the whole cluster after its name was typed, and another can be made from the same hosts', async () => {
-    const before = await cluster(3, 1);
+  it('deletes the cluster only if its name is typed, and leaves the hosts ready for a new one', async () => {
+    const before = await setUpCluster(3, 1);
     expect(await refusals(practice.operate({ operation: 'reset', cluster: 'prod' }))).toEqual(['reset.not-named ']);
     const { name } = practice.spec;
     expect(await practice.operate({ operation: 'reset', cluster: name })).toMatchObject({ outcome: 'success', problems: [] });
@@ -241,8 +243,8 @@ describe('a reset', () => {
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
   });
 
-  it('also cleans a host that was off meanwhile, once it is back', async () => {
-    const before = await cluster(3, 1);
+  it('cleans a host that was powered off during the reset once it is back', async () => {
+    const before = await setUpCluster(3, 1);
     practice.harm('worker-1').cutPower();
     expect(await practice.operate({ operation: 'reset', cluster: practice.spec.name })).toMatchObject({ outcome: 'success' });
     await practice.harm('worker-1').start();
@@ -255,8 +257,8 @@ describe('a reset', () => {
     expect((await practice.deploy()).result).toMatchObject({ outcome: 'success', problems: [] });
   });
 
-  it('begins although the cluster has fallen silent since the plan, as it does after an interruption', async () => {
-    await cluster();
+  it('proceeds if the API has become unresponsive since planning, as it does after an interruption', async () => {
+    await setUpCluster();
     await practice.operate({ operation: 'back-up', name: nameAt(new Date()) });
     const decided = () => practice.hosts.all.forEach(({ name }) => practice.harm(name).emptyDirectory(layout.staticPods));
     expect(await practice.operate({ operation: 'reset', cluster: 'practice' }, { decided })).toMatchObject({
@@ -276,10 +278,10 @@ describe('a reset', () => {
   });
 
   it('is refused for a node that a working cluster needs', async () => {
-    await cluster();
+    await setUpCluster();
     expect(await refusals(practice.operate({ operation: 'reset', nodes: ['worker-1'] }))).toEqual(['reset.member worker-1']);
     expect(await refusals(practice.operate({ operation: 'reset', nodes: ['worker-9'] }))).toEqual(['leave.unknown ']);
-    // it is silent while the others are off, and works again when they are back
+    // the cluster is unresponsive while the other hosts are off, but works again when they are back
     for (const host of ['worker-1', 'worker-2']) practice.harm(host).cutPower();
     expect(await refusals(practice.operate({ operation: 'reset', nodes: ['master-1'] }))).toEqual(['reset.member master-1']);
   });

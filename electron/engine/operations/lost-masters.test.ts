@@ -14,8 +14,8 @@ const restore = { operation: 'restore', backup, ordered: '20260201-000000', clus
 const replaced = (node: string): OperationRequest => ({ operation: 'leave', nodes: [node], gone: 'replaced' });
 const success = { outcome: 'success', problems: [] };
 
-/** A cluster with a backup, and what it shows. */
-async function saved(topology: 'external' | 'stacked') {
+/** Loads a cluster and backs it up. Returns its spec and its API objects. */
+async function setUpCluster(topology: 'external' | 'stacked') {
   const cluster = await savedCluster(3, 1, { topology });
   practice = cluster.practice;
   const { spec } = cluster;
@@ -25,8 +25,8 @@ async function saved(topology: 'external' | 'stacked') {
 }
 
 describe.each(['external', 'stacked'] as const)('with %s etcd,', (topology) => {
-  test('two masters with emptied disks are left out of a restore, and then replaced', async () => {
-    const { spec, before } = await saved(topology);
+  test('a restore leaves out two masters with wiped disks, which can then be replaced', async () => {
+    const { spec, before } = await setUpCluster(topology);
     for (const host of ['master-1', 'master-3']) await practice.harm(host).reinstall();
     expect(await practice.stateNow(spec)).toMatchObject({ kind: 'silent' });
     expect(await practice.operate(restore, { spec })).toMatchObject(success);
@@ -38,8 +38,8 @@ describe.each(['external', 'stacked'] as const)('with %s etcd,', (topology) => {
   });
 });
 
-test('if all masters are lost, the workers are reset, and the backup is restored to a new cluster', async () => {
-  const { before } = await saved('external');
+test('recovers from the loss of all masters by resetting the workers and restoring into a new cluster', async () => {
+  const { before } = await setUpCluster('external');
   for (const host of ['master-1', 'master-2', 'master-3']) await practice.harm(host).reinstall();
   await expect(practice.operate(restore)).rejects.toMatchObject({ problems: [{ code: 'restore.no-master' }] });
   expect(await practice.operate({ operation: 'reset', cluster: 'practice', skipBackup: true })).toMatchObject(success);
@@ -49,18 +49,19 @@ test('if all masters are lost, the workers are reset, and the backup is restored
   expect([after?.uid, after?.namespaces]).toEqual([before?.uid, before?.namespaces]);
 });
 
-test('the keys of a lost master are deleted, and the host in its place gets new ones and takes over its address', async () => {
-  await saved('external');
+test('deletes the keys of a lost master, and issues new ones to its replacement at the same address', async () => {
+  await setUpCluster('external');
   const { pki, vault } = practice.workspace;
-  const keyOn = () => practice.harm('master-2').readFile('/etc/kubernetes/pki/apiserver.key');
-  const kept = async () => [...(await readdir(pki)), ...(await vault.names())].filter((name) => name.includes('master-2'));
-  const old = keyOn();
+  const readServerKey = () => practice.harm('master-2').readFile('/etc/kubernetes/pki/apiserver.key');
+  const storedKeyNames = async () =>
+    [...(await readdir(pki)), ...(await vault.names())].filter((name) => name.includes('master-2'));
+  const oldKey = readServerKey();
   await practice.harm('master-2').reinstall();
-  expect(await kept()).not.toEqual([]);
+  expect(await storedKeyNames()).not.toEqual([]);
   expect(await practice.operate(replaced('master-2'))).toMatchObject(success);
-  expect(await kept()).toEqual([]);
+  expect(await storedKeyNames()).toEqual([]);
   expect((await practice.deploy()).result).toMatchObject(success);
-  expect(keyOn()).toMatch(/PRIVATE KEY/);
-  expect(keyOn()).not.toBe(old);
+  expect(readServerKey()).toMatch(/PRIVATE KEY/);
+  expect(readServerKey()).not.toBe(oldKey);
   expect((await readRecord(practice.workspace.dir))?.gone).toEqual([]);
 });

@@ -16,7 +16,7 @@ const reboot = { operation: 'reboot', ordered: '20260131-093005' } as const;
 const kubectl = (...args: string[]) =>
   practice.run('master-1', `${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, ...args);
 
-async function cordoned() {
+async function cordonedNodes() {
   const { output } = await kubectl(
     'get',
     'nodes',
@@ -29,8 +29,8 @@ async function cordoned() {
 const maintain = (action: 'cordon' | 'drain' | 'uncordon', ...nodes: string[]) =>
   practice.operate({ operation: 'node-maintenance', action, nodes }, { spec });
 
-/** The steps with these titles that changed something, in order. */
-function watching(...titles: string[]) {
+/** Records, in order, the steps with these titles that changed something. */
+function recordChangedSteps(...titles: string[]) {
   const steps: string[] = [];
   const observer = (event: RunEvent) => {
     if (event.type === 'step-finished' && event.outcome === 'changed' && titles.includes(event.step.split('/')[0] ?? ''))
@@ -39,64 +39,64 @@ function watching(...titles: string[]) {
   return { steps, observer };
 }
 
-it('a node stays cordoned from its drain until it is uncordoned, also across a reboot', async () => {
+it('keeps a drained node cordoned until it is uncordoned, even across a reboot', async () => {
   ({ practice, spec } = await savedCluster(3, 1, { over: 'SSH' }));
   expect(await maintain('drain', 'worker-1')).toMatchObject(success);
   expect(await practice.operate({ ...reboot, nodes: ['worker-1'] }, { spec })).toMatchObject(success);
-  expect(await cordoned()).toEqual(['worker-1']);
+  expect(await cordonedNodes()).toEqual(['worker-1']);
   expect(await maintain('uncordon', 'worker-1')).toMatchObject(success);
-  expect(await cordoned()).toEqual([]);
+  expect(await cordonedNodes()).toEqual([]);
 });
 
-it('a node that somebody else has cordoned is not uncordoned, and an unknown node is refused', async () => {
+it('refuses to uncordon a node that someone else cordoned, and refuses an unknown node', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
   await kubectl('drain', 'worker-1', '--timeout=20s');
   expect(await maintain('cordon', 'worker-1')).toMatchObject(success);
   await expect(maintain('uncordon', 'worker-1')).rejects.toMatchObject({ problems: [{ code: 'node.cordoned-by-other' }] });
   await expect(maintain('cordon', 'nobody')).rejects.toMatchObject({ problems: [{ code: 'leave.unknown' }] });
-  expect(await cordoned()).toEqual(['worker-1']);
+  expect(await cordonedNodes()).toEqual(['worker-1']);
 });
 
 it.each(['external', 'stacked'] as const)(
-  'an interrupted reboot goes on, and reboots each node once, the worker first: %s',
+  'resumes an interrupted rolling reboot, and reboots each node once, workers first: %s',
   async (topology) => {
     ({ practice, spec } = await savedCluster(3, 1, { topology, over: 'SSH' }));
-    const { steps, observer } = watching('run-command', 'reboot');
+    const { steps, observer } = recordChangedSteps('run-command', 'reboot');
     const request = { ...reboot, command: 'touch /root/patched' };
     const stop = new AbortController();
-    const stopping = (event: RunEvent) => {
+    const stopAfterFour = (event: RunEvent) => {
       observer(event);
       if (steps.length === 4) stop.abort();
     };
-    expect(await practice.operate(request, { spec, observer: stopping, signal: stop.signal })).toMatchObject({
+    expect(await practice.operate(request, { spec, observer: stopAfterFour, signal: stop.signal })).toMatchObject({
       outcome: 'cancelled',
     });
     expect(await practice.operate(request, { spec, observer })).toMatchObject(success);
     expect(steps.slice(0, 2)).toEqual(['run-command/worker-1', 'reboot/worker-1']);
     expect(steps.toSorted()).toEqual(spec.nodes.flatMap(({ name }) => [`reboot/${name}`, `run-command/${name}`]).toSorted());
     expect((await practice.run('master-2', 'test', '-f', '/root/patched')).status).toBe(0);
-    expect([await cordoned(), (await practice.stateNow(spec)).kind]).toEqual([[], 'standing']);
+    expect([await cordonedNodes(), (await practice.stateNow(spec)).kind]).toEqual([[], 'standing']);
   },
 );
 
-it('a command that fails stops the run before the reboot', async () => {
+it('stops before the reboot if the custom command fails', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
-  const { steps, observer } = watching('reboot');
+  const { steps, observer } = recordChangedSteps('reboot');
   expect(await practice.operate({ ...reboot, command: 'false' }, { spec, observer })).toMatchObject({
     outcome: 'failed',
     problems: [{ code: 'command.failed', host: 'worker-1' }],
   });
-  expect([steps, await cordoned()]).toEqual([[], ['worker-1']]);
+  expect([steps, await cordonedNodes()]).toEqual([[], ['worker-1']]);
 });
 
-it('practice hosts get no drill, which would measure nothing', async () => {
+it('refuses a failover drill on simulated hosts', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
   await expect(practice.operate({ ...reboot, operation: 'drill' }, { spec })).rejects.toMatchObject({
     problems: [{ code: 'drill.practice' }],
   });
 });
 
-it('a host that would not come back is refused before its drain', async () => {
+it('refuses, before the drain, to reboot a node that would not come back', async () => {
   ({ practice, spec } = await savedCluster(1, 1));
   const worker = practice.harm('worker-1');
   const fstab = worker.readFile('/etc/fstab') ?? '';
@@ -105,10 +105,10 @@ it('a host that would not come back is refused before its drain', async () => {
   worker.writeFile('/etc/fstab', fstab);
   worker.rename('renamed');
   expect(await refusalOf(practice.operate(reboot, { spec }))).toEqual(['cluster.host-renamed']);
-  expect(await cordoned()).toEqual([]);
+  expect(await cordonedNodes()).toEqual([]);
 });
 
-it('a crashing pod of the site in kube-system stops no apply, and a stopped kubelet no defragmentation', async () => {
+it('applies despite a crashing user pod in kube-system, and defragments despite a stopped kubelet', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
   const template = { spec: { containers: [{ image: 'busybox', command: ['false'] }] } };
   const crashing = {

@@ -5,20 +5,20 @@ import { savedCluster } from '../simulator/saved-cluster.fixture.ts';
 const hidden = '*';
 const hide = () => hidden;
 
-async function deployed() {
+async function setUpCluster() {
   const { practice } = await savedCluster(3, 1);
   onTestFinished(() => practice.close());
   return practice;
 }
 
-test('the problem that refuses an operation is masked', async () => {
-  const practice = await deployed();
+test('masks secrets in the problem that refuses an operation', async () => {
+  const practice = await setUpCluster();
   const refused = practice.operate({ operation: 'reset', cluster: 'a secret' }, { hide });
   await expect(refused).rejects.toMatchObject({ problems: [{ params: { typed: hidden } }] });
 });
 
-test('the problems of an operation that fails are masked, as its events are', async () => {
-  const practice = await deployed();
+test('masks secrets in the problems and events of a failed operation', async () => {
+  const practice = await setUpCluster();
   const events: RunEvent[] = [];
   const observer = (event: RunEvent) => {
     if (event.type === 'run-started') for (const name of ['master-1', 'master-2', 'master-3']) practice.harm(name).cutPower();

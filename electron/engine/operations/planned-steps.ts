@@ -7,22 +7,22 @@ import { kindOf } from '../resources/kind-of.ts';
 import { nameOf } from '../../../shared/plan/resources/name.ts';
 
 /** The differences between a resource and its host: one line each, and the changed lines of a document. */
-async function differencesOf(resourceDiff: ResourceDiff, context: ResourceContext): Promise<string[]> {
+async function describeDifferences(resourceDiff: ResourceDiff, context: ResourceContext): Promise<string[]> {
   const details = resourceDiff.detail.map(({ aspect, found, wanted }) => `${aspect}: ${found} -> ${wanted}`);
   const diff = await kindOf(resourceDiff.resource).diff?.(resourceDiff.resource, context);
   return diff === undefined ? details : [...details, ...diff.trimEnd().split('\n')];
 }
 
-/** For how many steps files are read from hosts at the same time. */
-const atOnce = 64;
+/** The number of steps whose files are read from hosts concurrently. */
+const concurrency = 64;
 
-/** The plan after the comparison: what each step would change. Secrets are shown by name only. */
+/** Describes what each step of a diffed plan would change. Secrets are shown by name only. */
 export async function plannedSteps(deployment: Deployment, signal: AbortSignal): Promise<PlannedStep[]> {
   const { steps } = deployment.plan;
-  return concurrently(steps, atOnce, (step) => plannedStep(deployment, step, signal));
+  return concurrently(steps, concurrency, (step) => describeStep(deployment, step, signal));
 }
 
-async function plannedStep(deployment: Deployment, step: Step, signal: AbortSignal): Promise<PlannedStep> {
+async function describeStep(deployment: Deployment, step: Step, signal: AbortSignal): Promise<PlannedStep> {
   const { id, phase, title, host, risk } = step;
   const context = deployment.contextOf(host, () => undefined, signal);
   const changes = (deployment.diffs.get(id) ?? [])
@@ -32,7 +32,7 @@ async function plannedStep(deployment: Deployment, step: Step, signal: AbortSign
       return {
         what: nameOf(resource),
         kind: resource.kind,
-        differences: await differencesOf(resourceDiff, context),
+        differences: await describeDifferences(resourceDiff, context),
         ...('argv' in resource ? { argv: [...resource.argv] } : {}),
       };
     });

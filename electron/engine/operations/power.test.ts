@@ -13,8 +13,8 @@ afterEach(() => practice.close());
 const shutDown = { operation: 'shut-down' } as const;
 const start = { operation: 'start' } as const;
 
-/** Three masters and a worker, deployed, with something in the cluster. */
-async function cluster(topology: ClusterSpec['etcd']['topology'] = 'external'): Promise<ClusterSpec> {
+/** Loads a cluster of three masters and a worker, with a sentinel namespace. */
+async function setUpCluster(topology: ClusterSpec['etcd']['topology'] = 'external'): Promise<ClusterSpec> {
   const saved = await savedCluster(3, 1, { topology });
   practice = saved.practice;
   const { spec } = saved;
@@ -22,8 +22,8 @@ async function cluster(topology: ClusterSpec['etcd']['topology'] = 'external'): 
   return spec;
 }
 
-/** The kinds of the steps that changed something, in the order in which the last of each was done. */
-function changing() {
+/** Records the kinds of steps that changed something, ordered by the last step of each kind. */
+function recordChangedKinds() {
   const kinds = new Set<string>();
   const observer = (event: RunEvent) => {
     if (event.type !== 'step-finished' || event.outcome !== 'changed') return;
@@ -36,11 +36,11 @@ function changing() {
 
 describe('a cluster that is shut down', () => {
   it.each(['external', 'stacked'] as const)(
-    'is saved, stops in order, and starts with all that it had: %s etcd',
+    'is backed up, stops in order, and starts with all its data: %s etcd',
     async (topology) => {
-      const spec = await cluster(topology);
+      const spec = await setUpCluster(topology);
       const before = await shownOn(practice, 'master-2');
-      const { kinds, observer } = changing();
+      const { kinds, observer } = recordChangedKinds();
       expect(await practice.operate(shutDown, { spec, observer })).toMatchObject({ outcome: 'success', problems: [] });
       expect([...kinds].slice(-3)).toEqual(['stop-workloads', 'stop-system-pods', 'stop-etcd']);
       expect(await listBackups(practice.workspace)).toHaveLength(1);
@@ -52,15 +52,15 @@ describe('a cluster that is shut down', () => {
     },
   );
 
-  it('comes back by itself, in whatever order its hosts are switched on', async () => {
-    await cluster();
+  it('recovers without Barque, in whatever order its hosts are powered on', async () => {
+    await setUpCluster();
     await practice.operate(shutDown);
     const hosts = practice.hosts.all.map(({ name }) => practice.harm(name)).reverse();
     for (const host of hosts) host.cutPower();
     for (const host of hosts) await host.start();
     await expect.poll(() => practice.stateNow(), { timeout: 10_000 }).toEqual({ kind: 'standing' });
-    // then there is nothing to start, and all is tested
-    const { kinds, observer } = changing();
+    // start then has nothing to change, and only runs the tests
+    const { kinds, observer } = recordChangedKinds();
     expect(await practice.operate(start, { observer })).toMatchObject({ outcome: 'success', problems: [] });
     expect([...kinds]).toEqual([]);
   });
@@ -68,8 +68,8 @@ describe('a cluster that is shut down', () => {
   it.each([
     ['worker-1', ['not-reported: worker-1']],
     ['master-2', ['not-reported: master-2', 'stale-status: kube-apiserver-master-2']],
-  ])('does not count as started by what the API knew of %s before', async (host, reasons) => {
-    await cluster();
+  ])('does not count as started while the API has only stale status for %s', async (host, reasons) => {
+    await setUpCluster();
     await practice.operate(shutDown);
     practice.harm(host).muteKubelet(true);
     const awaited = new Set(reasons);
@@ -81,18 +81,18 @@ describe('a cluster that is shut down', () => {
     expect([...awaited]).toEqual([]);
   });
 
-  it('restarts no member of etcd that runs, also if its certificates were renewed since it started', async () => {
-    await cluster();
+  it('starts without restarting a running etcd member, even if its certificates were renewed', async () => {
+    await setUpCluster();
     const master = practice.harm('master-2');
     const path = '/etc/etcd/pki/server.crt';
     master.writeFile(path, `${master.readFile(path) ?? ''}\n`);
-    const { kinds, observer } = changing();
+    const { kinds, observer } = recordChangedKinds();
     expect(await practice.operate(start, { observer })).toMatchObject({ outcome: 'success', problems: [] });
     expect([...kinds]).toEqual([]);
   });
 
-  it('leaves nodes as people cordoned them', async () => {
-    await cluster();
+  it('keeps manually cordoned nodes cordoned', async () => {
+    await setUpCluster();
     const taints = async () => (await shownOn(practice, 'master-1'))?.nodes.map((node) => node.taints);
     await kubectl(practice, 'master-1', 'drain', 'worker-1');
     const before = await taints();
@@ -103,34 +103,40 @@ describe('a cluster that is shut down', () => {
   });
 });
 
-describe('hosts that are off', () => {
-  it('are told when the others are shut down', async () => {
-    await cluster();
+describe('powered-off hosts', () => {
+  it('are reported when the others are shut down', async () => {
+    await setUpCluster();
     practice.harm('worker-1').cutPower();
-    const told: string[] = [];
-    const decided = ({ warnings }: Deployment) => warnings.forEach(({ problem: { code, host } }) => told.push(`${code} ${host}`));
+    const reported: string[] = [];
+    const decided = ({ warnings }: Deployment) =>
+      warnings.forEach(({ problem: { code, host } }) => reported.push(`${code} ${host}`));
     expect(await practice.operate(shutDown, { decided })).toMatchObject({ outcome: 'success' });
-    expect(told).toEqual(['shut-down.unreached worker-1']);
+    expect(reported).toEqual(['shut-down.unreached worker-1']);
   });
 
   it('are waited for when the cluster starts', async () => {
-    await cluster();
+    await setUpCluster();
     await practice.operate(shutDown);
     for (const { name } of practice.hosts.all) practice.harm(name).cutPower();
-    const told: string[] = [];
+    const reported: string[] = [];
     const missing = (hosts: readonly string[]) => {
-      told.push(hosts.join());
+      reported.push(hosts.join());
       const [first = ''] = hosts;
       void practice.harm(first).start();
     };
     expect(await practice.operate(start, { missing })).toMatchObject({ outcome: 'success', problems: [] });
-    expect(told).toEqual(['master-1,master-2,master-3,worker-1', 'master-2,master-3,worker-1', 'master-3,worker-1', 'worker-1']);
+    expect(reported).toEqual([
+      'master-1,master-2,master-3,worker-1',
+      'master-2,master-3,worker-1',
+      'master-3,worker-1',
+      'worker-1',
+    ]);
     expect(await practice.stateNow()).toEqual({ kind: 'standing' });
   });
 
-  it('are switched off in a minute, where that is asked for, and not before all has stopped', async () => {
-    await cluster();
-    const { kinds, observer } = changing();
+  it('are powered off by a timer on request, after everything has stopped', async () => {
+    await setUpCluster();
+    const { kinds, observer } = recordChangedKinds();
     expect(await practice.operate({ ...shutDown, powerOff: true }, { observer })).toMatchObject({ outcome: 'success' });
     expect([...kinds].at(-1)).toBe('power-off');
     for (const { name } of practice.hosts.all)
@@ -138,21 +144,25 @@ describe('hosts that are off', () => {
   });
 });
 
-describe('a master with an emptied disk', () => {
-  it.each(['external', 'stacked'] as const)('is told, and the others stop and start without it: %s etcd', async (topology) => {
-    const spec = await cluster(topology);
-    await practice.harm('master-1').reinstall();
-    const told: string[] = [];
-    const decided = ({ warnings }: Deployment) => warnings.forEach(({ problem: { code, host } }) => told.push(`${code} ${host}`));
-    expect(await practice.operate(shutDown, { spec, decided })).toMatchObject({ outcome: 'success', problems: [] });
-    expect(await runningOn(practice)).toEqual([]);
-    expect(await practice.operate(start, { spec, decided })).toMatchObject({ outcome: 'success', problems: [] });
-    expect(told).toEqual([
-      'health.single-point master-2',
-      'health.single-point master-3',
-      'cluster.emptied master-1',
-      'cluster.emptied master-1',
-    ]);
-    expect(await practice.stateNow(spec)).toMatchObject({ kind: 'degraded' });
-  });
+describe('a master with a wiped disk', () => {
+  it.each(['external', 'stacked'] as const)(
+    'is reported, and the others stop and start without it: %s etcd',
+    async (topology) => {
+      const spec = await setUpCluster(topology);
+      await practice.harm('master-1').reinstall();
+      const reported: string[] = [];
+      const decided = ({ warnings }: Deployment) =>
+        warnings.forEach(({ problem: { code, host } }) => reported.push(`${code} ${host}`));
+      expect(await practice.operate(shutDown, { spec, decided })).toMatchObject({ outcome: 'success', problems: [] });
+      expect(await runningOn(practice)).toEqual([]);
+      expect(await practice.operate(start, { spec, decided })).toMatchObject({ outcome: 'success', problems: [] });
+      expect(reported).toEqual([
+        'health.single-point master-2',
+        'health.single-point master-3',
+        'cluster.emptied master-1',
+        'cluster.emptied master-1',
+      ]);
+      expect(await practice.stateNow(spec)).toMatchObject({ kind: 'degraded' });
+    },
+  );
 });

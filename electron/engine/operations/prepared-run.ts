@@ -9,7 +9,7 @@ import type { Reaching } from '../hosts/reach.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 import type { Deployment, PreparationStage } from './deployment.ts';
 
-/** What the runner gives an operation to plan with. */
+/** The context in which an operation is planned. */
 export interface PrepareContext extends Reaching {
   readonly workspace: Workspace;
   readonly spec: ClusterSpec;
@@ -19,25 +19,25 @@ export interface PrepareContext extends Reaching {
   readonly bundle: Bundle;
   /** The accepted blockers, with those that `--allow-unsigned` adds. */
   readonly accepted: readonly Acceptance[];
-  /** Connects to those hosts of a spec that answer. The runner disconnects. */
+  /** Connects to the reachable hosts of a spec. The runner closes the connections. */
   readonly connect: (spec: ClusterSpec, options?: { readonly awaitsHosts?: true | undefined }) => Promise<Fleet>;
   readonly stage: (stage: PreparationStage) => void;
   /** Reports the blockers that were not accepted, before their problems are thrown. */
   readonly blocked: (blockers: readonly Finding[]) => void;
 }
 
-/** An operation that was planned and compared with the hosts. Nothing is changed on them yet. */
+/** An operation that was planned and diffed against the hosts. Nothing on them is changed yet. */
 export interface PreparedRun {
   readonly deployment: Deployment;
-  /** Whether it needs the operator's consent, runs without it because it only tests, or has no steps to run. */
+  /** Whether the run needs confirmation, starts without it because it only tests, or has no steps. */
   readonly start: 'if-confirmed' | 'unasked' | 'never';
-  /** What it will do, in lines for the operator who confirms it. */
+  /** What the run will do, as lines for the confirmation prompt. */
   readonly summary: (language: Language) => readonly string[];
-  /** What the operation says of its plan. The summary begins with it. */
+  /** The operation's notes on its plan. The summary begins with them. */
   readonly notes?: readonly Words[];
-  /** Why hosts are left out, if that is more than a warning. */
+  /** Why hosts are left out, where a warning is not enough. */
   readonly leftOut?: readonly Problem[];
-  /** Whether the test of the pod network runs even if nothing was changed. */
+  /** Whether the pod network test runs even if nothing was changed. */
   readonly provePods?: true;
   /** Changes the workspace once it is certain that the run starts. */
   readonly beforeStart?: (run: string) => Promise<void>;
@@ -45,5 +45,5 @@ export interface PreparedRun {
   readonly afterSuccess?: () => Promise<void>;
 }
 
-/** Plans an operation. @throws {ProblemError} why it is not allowed */
+/** Plans an operation. @throws {ProblemError} if it is refused */
 export type Prepare<Request> = (request: Request, context: PrepareContext, signal: AbortSignal) => Promise<PreparedRun>;

@@ -23,7 +23,7 @@ export const takes = ({ verb, args }: Asked): boolean => verb === 'lease' && arg
 
 export interface PreparedOptions extends Partial<DeploymentOptions> {
   /** Called before a request is sent to its host. */
-  readonly before?: (asked: Asked) => Promise<void> | void;
+  readonly before?: (request: Asked) => Promise<void> | void;
 }
 
 /** A deployment that was not started, and all requests that were sent to hosts, in order. */
@@ -32,25 +32,28 @@ export interface Prepared {
   readonly asked: Asked[];
 }
 
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 
-/** Lost hosts are tried again at once and often. */
-const soon = { within: 20_000, firstPause: 20, longestPause: 100 };
+/** Reconnects to lost hosts quickly and often. */
+const fastReconnect = { within: 20_000, firstPause: 20, longestPause: 100 };
 
-/** Practice hosts, and an operator whose requests are recorded. Closing it closes everything that it has opened. */
+/** An operator of simulated hosts whose requests are recorded. `close` closes everything that it has opened. */
 export class Operator {
   readonly #fleets: Fleet[] = [];
 
   constructor(readonly practice: Practice) {}
 
-  /** @throws {ProblemError} as `prepareDeployment`; the requests until then are in `asked` */
-  async prepare({ before, ...change }: PreparedOptions = {}, asked: Asked[] = []): Promise<Prepared> {
+  /** @throws {ProblemError} as `prepareDeployment` does; `requests` has what was sent until then */
+  async prepare({ before, ...overrides }: PreparedOptions = {}, requests: Asked[] = []): Promise<Prepared> {
     const { workspace, hosts, spec } = this.practice;
     const secrets = () => Promise.resolve(hosts.credentials.password);
-    const fleet = change.fleet ?? (await this.reach(change.spec));
-    const bundle = await openBundle(hosts.bundle, never);
-    const options = { workspace, spec, bundle, secrets, conceal: () => undefined, accepted: [], ...change };
-    return { deployment: await prepareDeployment({ ...options, fleet: watched(fleet, asked, before) }, never), asked };
+    const fleet = overrides.fleet ?? (await this.reach(overrides.spec));
+    const bundle = await openBundle(hosts.bundle, neverAborted);
+    const options = { workspace, spec, bundle, secrets, conceal: () => undefined, accepted: [], ...overrides };
+    return {
+      deployment: await prepareDeployment({ ...options, fleet: recordRequests(fleet, requests, before) }, neverAborted),
+      asked: requests,
+    };
   }
 
   async reach(spec = this.practice.spec): Promise<Fleet> {
@@ -59,15 +62,15 @@ export class Operator {
     return fleet;
   }
 
-  async carryOut(deployment: Deployment, change: Partial<ExecutionOptions> = {}, signal = never): Promise<RunResult> {
-    const run = change.run ?? (await this.practice.workspace.newRun());
-    const request = { who: 'ops@laptop', hide: (text: string) => text, provePods: false, observer: () => undefined };
-    return executePlan(deployment, { ...request, persistence: soon, ...change, run }, signal);
+  async carryOut(deployment: Deployment, overrides: Partial<ExecutionOptions> = {}, signal = neverAborted): Promise<RunResult> {
+    const run = overrides.run ?? (await this.practice.workspace.newRun());
+    const defaults = { who: 'ops@laptop', hide: (text: string) => text, observer: () => undefined };
+    return executePlan(deployment, { ...defaults, provePods: false, persistence: fastReconnect, ...overrides, run }, signal);
   }
 
   /** Takes the lease of a host as another operator. */
   async hold(host: string): Promise<void> {
-    await takeLease(openNode(this.practice.hosts.transport(host)), 'another', 'their-run', 'li@bastion', never);
+    await takeLease(openNode(this.practice.hosts.transport(host)), 'another', 'their-run', 'li@bastion', neverAborted);
   }
 
   /** The leases of all hosts, as another operator sees them. */
@@ -75,7 +78,7 @@ export class Operator {
     return Promise.all(
       this.practice.hosts.all.map(async ({ name }) => {
         const node = openNode(this.practice.hosts.transport(name));
-        const [lease] = await node.ask([showLease()], never);
+        const [lease] = await node.ask([showLease()], neverAborted);
         node.close();
         return lease;
       }),
@@ -88,13 +91,13 @@ export class Operator {
   }
 }
 
-function watched(fleet: Fleet, asked: Asked[], before: PreparedOptions['before']): Fleet {
+function recordRequests(fleet: Fleet, requests: Asked[], before: PreparedOptions['before']): Fleet {
   const nodes = [...fleet.nodes].map(([name, node]): [string, Node] => {
     const ask = async <const A extends readonly Ask<unknown>[]>(asks: A, signal: AbortSignal) => {
       for (const { verb, args } of asks) {
-        const one = { host: name, verb, args };
-        await before?.(one);
-        asked.push(one);
+        const request = { host: name, verb, args };
+        await before?.(request);
+        requests.push(request);
       }
       return node.ask(asks, signal);
     };

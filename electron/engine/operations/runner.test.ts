@@ -21,8 +21,8 @@ beforeEach(async () => {
 });
 afterEach(() => practice.close());
 
-/** An operation with this planner, under the name of another one. */
-const preparing =
+/** Runs a custom planner under the name of an existing operation. */
+const withPlanner =
   (planner: Planner<OperationRequest>, request: OperationRequest = { operation: 'start' }): Prepare<AnyRequest> =>
   (_, context, abort) =>
     prepareClusterOperation(clusterOperationOf(request), planner, request, context, abort);
@@ -44,7 +44,7 @@ describe('clean-up steps', () => {
   const kind = (title: string) => ({ title, words: { en: title, zh: title } });
 
   /** On the worker and then on the master: injects a fault, measures, and heals it. */
-  const drill = (measuring: Resource[], cleanups: Partial<CleanupStep>[] = [{}]): Planner<OperationRequest> => ({
+  const drill = (measurement: Resource[], cleanups: Partial<CleanupStep>[] = [{}]): Planner<OperationRequest> => ({
     plan: ({ nodes }) => {
       const steps: StepDraft[] = [];
       const cleanup: CleanupStep[] = [];
@@ -54,23 +54,25 @@ describe('clean-up steps', () => {
           steps.push({ phase: 'power', kind: kind(title), node, needs, resources });
         };
         add('inject', [{ kind: 'file', path: fault, mode: 0o600, content: 'on\n' }]);
-        add('measure', measuring);
+        add('measure', measurement);
         add('heal', [removal]);
         const undo = { after: `inject/${node.name}`, unless: `heal/${node.name}`, timeoutSeconds: 20, resources: [removal] };
-        cleanup.push(...cleanups.map((change): CleanupStep => ({ phase: 'etcd', kind: kind('undo'), node, ...undo, ...change })));
+        cleanup.push(
+          ...cleanups.map((overrides): CleanupStep => ({ phase: 'etcd', kind: kind('undo'), node, ...undo, ...overrides })),
+        );
       }
       return { refused: [], warnings: [], steps, cleanup, after: (record) => record };
     },
   });
 
-  /** Runs the drill and cancels it after a step. Returns the ids of the clean-up steps too. */
+  /** Runs the planner's steps and cancels after one of them. Also returns the ids of the clean-up steps. */
   async function run(planner: Planner<OperationRequest>, cancelAfter = '', { observer }: OperateOptions = {}) {
     const cancel = new AbortController();
     const cleanup: string[] = [];
     const end = await practice.operate(
       { operation: 'start' },
       {
-        prepare: preparing(planner),
+        prepare: withPlanner(planner),
         signal: cancel.signal,
         observer: (event) => {
           if (event.type === 'step-finished' && event.step === cancelAfter) cancel.abort();
@@ -86,7 +88,7 @@ describe('clean-up steps', () => {
     expect(await run(drill([]))).toEqual({ outcome: 'success', codes: [], cleanup: [] });
   });
 
-  test('undo what was started when a step fails, and are steps of the run in its journal', async () => {
+  test('undo the started work when a step fails, and appear in the journal', async () => {
     expect(await run(drill([failure]))).toEqual({ outcome: 'failed', codes: ['command.failed'], cleanup: ['undo/worker-1'] });
     expect(hasFault('worker-1')).toBe(false);
     const { steps, counts, status } = await latestState();
@@ -94,30 +96,30 @@ describe('clean-up steps', () => {
     expect([status, counts]).toMatchObject(['failed', { changed: 2, failed: 1, waiting: 4 }]);
   });
 
-  test('run after a cancel, but not for what the plan has undone itself', async () => {
+  test('run after cancellation, except for what the plan has already undone', async () => {
     expect(await run(drill([]), 'inject/master-1')).toEqual({ outcome: 'cancelled', codes: [], cleanup: ['undo/master-1'] });
     expect(hasFault('master-1')).toBe(false);
   });
 
-  test('go on after one of them has failed, which is reported', async () => {
+  test('continue after one of them fails, and report the failure', async () => {
     const end = await run(drill([], [{ kind: kind('broken'), resources: [failure] }, {}]), 'inject/worker-1');
     expect(end).toEqual({ outcome: 'cancelled', codes: ['run.cleanup-failed'], cleanup: ['broken/worker-1', 'undo/worker-1'] });
     expect(hasFault('worker-1')).toBe(false);
   });
 
-  const cutsPower = (event: RunEvent) => {
+  const cutPowerOnCleanup = (event: RunEvent) => {
     if (event.type === 'cleanup-started') practice.harm('worker-1').cutPower();
   };
 
   test('fail on a lost host', async () => {
-    expect((await run(drill([]), 'inject/worker-1', { observer: cutsPower })).codes).toEqual(['run.cleanup-failed']);
+    expect((await run(drill([]), 'inject/worker-1', { observer: cutPowerOnCleanup })).codes).toEqual(['run.cleanup-failed']);
   });
 
-  test('wait for a lost host if they say so', async () => {
+  test('wait for a lost host if awaitsHost is set', async () => {
     await practice.close();
     ({ practice } = await savedCluster(1, 1, { over: 'SSH' }));
     const observer = (event: RunEvent) => {
-      cutsPower(event);
+      cutPowerOnCleanup(event);
       if (event.type === 'step-waiting' && event.step === 'undo/worker-1') void practice.harm('worker-1').start();
     };
     expect((await run(drill([], [{ awaitsHost: true }]), 'inject/worker-1', { observer })).codes).toEqual([]);
@@ -135,7 +137,7 @@ describe('clean-up steps', () => {
   });
 });
 
-test('an operation whose request names a bundle plans with its manifest', async () => {
+test("passes the bundle's manifest to the planner if the request names a bundle", async () => {
   const versions: unknown[] = [];
   const planner: Planner<OperationRequest> = {
     plan: ({ bundle }) => {
@@ -144,18 +146,18 @@ test('an operation whose request names a bundle plans with its manifest', async 
     },
   };
   const request = { operation: 'start' as const, bundle: practice.hosts.bundle, accepted: [] };
-  await practice.operate(request, { prepare: preparing(planner, request) });
-  await practice.operate({ operation: 'start' }, { prepare: preparing(planner) });
+  await practice.operate(request, { prepare: withPlanner(planner, request) });
+  await practice.operate({ operation: 'start' }, { prepare: withPlanner(planner) });
   expect(versions).toEqual([practice.spec.kubernetes.version, undefined]);
 });
 
 describe('a renewal', () => {
-  test('tells the speed of practice hosts', async () => {
+  test('records the speed of the simulated hosts', async () => {
     await practice.operate({ operation: 'renew' }, { speed: 50 });
     expect(await latestState()).toMatchObject({ status: 'success', speed: 50 });
   });
 
-  test('gives a lost host up when the caller says, and masks its problems', async () => {
+  test("gives up on a lost host after the caller's time limit, and masks its problems", async () => {
     await practice.close();
     ({ practice } = await savedCluster(1, 1, { over: 'SSH' }));
     const observer = (event: RunEvent) => {

@@ -36,11 +36,11 @@ export interface PlanListener {
 }
 
 export interface RunListener extends PlanListener {
-  /** These hosts do not answer yet, and are waited for, at most so many ms. */
+  /** Called with the hosts that do not answer yet; the run waits up to `within` ms for them. */
   readonly missing?: (hosts: readonly string[], within: number) => void;
   /** Called when everything is planned and nothing is changed yet. */
   readonly planned?: (prepared: PreparedRun) => void;
-  /** Called next, if the run needs consent; returns whether to start. */
+  /** Called next, if the run needs confirmation; returns whether to start. */
   readonly confirm: () => Promise<boolean>;
   /** Called before the first step, if the run is to change hosts from a bundle. */
   readonly verifyingBundle?: () => void;
@@ -50,9 +50,9 @@ export interface RunListener extends PlanListener {
 export type RunEnd = Pick<RunResult, 'outcome' | 'problems' | 'skipped'>;
 
 /**
- * The runner. It stores the request, connects, plans, asks for consent and runs the steps. The caller holds the workspace's lease.
- * An interrupted run is planned again from the same request, and does what is still missing. All problems are masked.
- * @throws {ProblemError} what prevented the first step, so that no host was changed; a later problem is part of the result
+ * The runner: stores the request, connects, plans, asks for confirmation and runs the steps. The caller holds the workspace's
+ * lease. An interrupted run is planned again from the same request, and does what is still missing. All problems are masked.
+ * @throws {ProblemError} if it fails before the first step, with no host changed; later problems are part of the result
  */
 export function executeOperation(
   options: RunOptions,
@@ -63,15 +63,15 @@ export function executeOperation(
   const { workspace, run, who, yaml, skipped = [], persistence: limits = booting } = options;
   const store = (request: AnyRequest) =>
     saveRunRequest(workspace, run, { ...request, by: who, spec: yaml, skipped: [...skipped] });
-  const awaiting = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
-  return withContext(options, { ...listener, store, awaiting }, signal, async (context) => {
+  const bootWait = { limits, missing: (hosts: readonly string[]) => listener.missing?.(hosts, limits.within) };
+  return withContext(options, { ...listener, store, awaiting: bootWait }, signal, async (context) => {
     const prepared = await prepare(options.request, context, signal);
     listener.planned?.(prepared);
     if (prepared.start === 'never' || (prepared.start === 'if-confirmed' && !(await listener.confirm()))) return 'declined';
     await prepared.beforeStart?.(run);
     if (needsBundle(options.request) && prepared.start === 'if-confirmed') listener.verifyingBundle?.();
-    const end = await execute(prepared, options, listener, signal);
-    return { ...end, problems: end.problems.map((one) => maskProblem(one, options.hide)) };
+    const result = await execute(prepared, options, listener, signal);
+    return { ...result, problems: result.problems.map((cause) => maskProblem(cause, options.hide)) };
   });
 }
 
@@ -89,30 +89,33 @@ interface Hooks extends PlanListener {
   readonly awaiting?: BootWaitOptions;
 }
 
-/** Holds the vault, the bundle and the connections during the work. */
+/** Keeps the vault, the bundle and the connections open while `work` runs. */
 function withContext<T>(
   options: PlanOptions,
-  { stage = () => undefined, blocked = () => undefined, store, awaiting }: Hooks,
+  { stage = () => undefined, blocked = () => undefined, store, awaiting: bootWait }: Hooks,
   signal: AbortSignal,
   work: (context: PrepareContext) => Promise<T>,
 ): Promise<T> {
   const { workspace, request, reach, who, allowUnsigned } = options;
   return withVault(workspace, options, async () => {
-    const bundled = needsBundle(request) ? { ...request, bundle: resolve(request.bundle), manifest: undefined } : undefined;
-    // first, so that an unusable bundle is recorded too
-    await store?.(bundled ?? request);
+    const bundleRequest = needsBundle(request) ? { ...request, bundle: resolve(request.bundle), manifest: undefined } : undefined;
+    // store the request first, so that a run with an unusable bundle is recorded too
+    await store?.(bundleRequest ?? request);
     const bundle = needsBundle(request) ? await openBundle(request.bundle, signal) : noBundle;
     const fleets: Fleet[] = [];
     const connect: PrepareContext['connect'] = async (spec, { awaitsHosts } = {}) => {
       stage('reach');
-      const fleet = await openFleet(spec, reach, signal, awaitsHosts && awaiting ? awaiting : 'whoever-answers');
+      const fleet = await openFleet(spec, reach, signal, awaitsHosts && bootWait ? bootWait : 'whoever-answers');
       fleets.push(fleet);
       return fleet;
     };
     try {
       if (isDelta(bundle.manifest)) throw new ProblemError(problem('bundle.delta', { path: bundle.path }));
-      const accepted = bundled ? [...bundled.accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])] : [];
-      if (bundled) await store?.({ ...bundled, manifest: bundle.digest, accepted: [...acceptedFor(bundle.digest, accepted)] });
+      const accepted = bundleRequest
+        ? [...bundleRequest.accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])]
+        : [];
+      if (bundleRequest)
+        await store?.({ ...bundleRequest, manifest: bundle.digest, accepted: [...acceptedFor(bundle.digest, accepted)] });
       return await work({ ...options, bundle, accepted, connect, stage, blocked });
     } finally {
       for (const fleet of fleets) await fleet.close();
@@ -121,7 +124,7 @@ function withContext<T>(
   });
 }
 
-/** A problem after the first step has started, such as a full disk for the journal or the report, makes a failed run. */
+/** A problem after the first step has started, such as a full disk under the journal or the report, fails the run. */
 async function execute(
   { deployment, provePods, afterSuccess }: PreparedRun,
   options: RunOptions,
@@ -135,10 +138,10 @@ async function execute(
   };
   try {
     const { persistence = operationOf(options.request).rebootsHosts && booting } = options;
-    const end = await executePlan(deployment, { ...options, persistence, provePods: provePods === true, observer }, signal);
-    progress.skipped = end.skipped;
-    if (end.outcome === 'success') await afterSuccess?.();
-    return end;
+    const result = await executePlan(deployment, { ...options, persistence, provePods: provePods === true, observer }, signal);
+    progress.skipped = result.skipped;
+    if (result.outcome === 'success') await afterSuccess?.();
+    return result;
   } catch (error) {
     if (!progress.hasStarted || !(error instanceof ProblemError)) throw error;
     return { outcome: 'failed', problems: error.problems, skipped: progress.skipped };

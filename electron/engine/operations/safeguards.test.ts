@@ -15,8 +15,8 @@ afterEach(() => practice.close());
 
 const backup = '20260131-093005';
 const reset = { operation: 'reset', cluster: 'practice' } as const;
-const restore = (name = backup, ordered = nameAt(new Date())) =>
-  ({ operation: 'restore', backup: name, ordered, cluster: 'practice' }) as const;
+const restore = (name = backup, requestedAt = nameAt(new Date())) =>
+  ({ operation: 'restore', backup: name, ordered: requestedAt, cluster: 'practice' }) as const;
 const succeeded = { outcome: 'success', problems: [] };
 const snapshotsOn = async (host: string) => (await practice.run(host, 'ls', layout.snapshots)).output;
 
@@ -30,7 +30,7 @@ function cancelledAfter(title: string) {
 }
 
 describe('a reset', () => {
-  it('is refused without a fresh backup, unless that is asked for', async () => {
+  it('is refused if no fresh backup can be taken, unless skipBackup is set', async () => {
     ({ practice } = await savedCluster(1, 0));
     await practice.operate({ operation: 'back-up', name: nameAt(new Date()) });
     practice.harm('master-1').stopUnit(layout.etcdUnit);
@@ -38,14 +38,14 @@ describe('a reset', () => {
     expect(await practice.operate({ ...reset, skipBackup: true })).toMatchObject(succeeded);
   });
 
-  it('makes its own backup, however recent another one is', async () => {
+  it('takes its own backup, even if a recent one exists', async () => {
     ({ practice } = await savedCluster(1, 0));
     await practice.operate({ operation: 'back-up', name: nameAt(new Date()) });
     await practice.operate(reset);
     expect(await listBackups(practice.workspace)).toMatchObject([{ tested: true }, { tested: true }]);
   });
 
-  it('that was cancelled is resumed only with the name typed again', async () => {
+  it('requires the cluster name again to resume after cancellation', async () => {
     ({ practice } = await savedCluster(1, 0));
     await practice.operate(reset, cancelledAfter('take-snapshot'));
     const request = await latestRequest(practice.workspace);
@@ -55,39 +55,39 @@ describe('a reset', () => {
   });
 });
 
-it('a snapshot whose test restore fails is kept as untested, allows nothing destructive, and is not left on the master', async () => {
+it('saves a snapshot as untested if its test restore fails, blocks the node removal, and deletes it from the master', async () => {
   ({ practice } = await savedCluster(1, 1));
-  const leave = { operation: 'leave' as const, nodes: ['worker-1'] };
+  const removal = { operation: 'leave' as const, nodes: ['worker-1'] };
   const etcdutl = `${layout.bin}/etcdutl`;
   const begin = async () => {
     await practice.run('master-1', 'mv', etcdutl, '/root/etcdutl');
   };
-  const failed = await practice.operate(leave, { begin });
+  const failed = await practice.operate(removal, { begin });
   expect([failed.outcome, failed.problems.at(-1)?.code]).toEqual(['failed', 'backup.untested']);
   expect(await listBackups(practice.workspace)).toMatchObject([{ tested: false }]);
   expect(await snapshotsOn('master-1')).toBe('');
   expect(practice.harm('worker-1').readFile(layout.mark)).toBeDefined();
 
   await practice.run('master-1', 'mv', '/root/etcdutl', etcdutl);
-  expect(await practice.operate(leave)).toMatchObject(succeeded);
+  expect(await practice.operate(removal)).toMatchObject(succeeded);
   expect(await listBackups(practice.workspace)).toMatchObject([{ tested: false }, { tested: true }]);
 });
 
 describe('a restore', () => {
-  it('is refused while masters that it cannot reach still run', async () => {
+  it('is refused while masters are running but unreachable over SSH', async () => {
     ({ practice } = await savedCluster(3, 0));
     await practice.operate({ operation: 'back-up', name: backup });
     blockSsh(practice, new Set(['master-2', 'master-3']));
     const refused = ['restore.still-running', 'restore.still-running'];
     expect(await refusalOf(practice.operate(restore()))).toEqual(refused);
-    // now neither its own etcd nor its API server can tell
+    // now neither master-1's etcd nor its API server knows about the other masters
     practice.harm('master-1').stopUnit(layout.etcdUnit);
     expect(await refusalOf(practice.operate(restore()))).toEqual(refused);
     for (const host of ['master-2', 'master-3']) practice.harm(host).cutPower();
     expect(await practice.operate(restore())).toMatchObject(succeeded);
   });
 
-  it('makes a backup first, and never lowers the revision', async () => {
+  it('takes a backup first, and never lowers the etcd revision', async () => {
     ({ practice } = await savedCluster(1, 0));
     const yesterday = nameAt(new Date(Date.now() - 86_400_000));
     for (const name of [backup, yesterday]) await practice.operate({ operation: 'back-up', name });
@@ -96,11 +96,11 @@ describe('a restore', () => {
       expect(await practice.operate(restore(name))).toMatchObject(succeeded);
       revisions.push(BigInt((await readRecord(practice.workspace.dir))?.seen?.revision ?? 0));
     }
-    expect(revisions.slice(1).map((revision, at) => revision > (revisions[at] ?? 0n))).toEqual([true, true]);
+    expect(revisions.slice(1).map((revision, index) => revision > (revisions[index] ?? 0n))).toEqual([true, true]);
     expect(await listBackups(practice.workspace)).toHaveLength(5);
   });
 
-  it('of encrypted Secrets is refused without their key, also in a copy that never saw them encrypted', async () => {
+  it('of encrypted Secrets is refused without their key, even from a workspace copy that never saw encryption enabled', async () => {
     const saved = await savedCluster(1, 0);
     practice = saved.practice;
     const other = await copyOf(practice);
@@ -128,7 +128,7 @@ describe('a restore', () => {
   });
 });
 
-it('the removal of a master needs no bundle after another master was rebooted', async () => {
+it('removes a master without a bundle after another master was rebooted', async () => {
   ({ practice } = await savedCluster(3, 0));
   practice.harm('master-1').cutPower();
   await practice.harm('master-1').start();

@@ -2,30 +2,30 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Action, action, play, type Tally } from '../simulator/sequence.fixture.ts';
 
-// BARQUE_SEQUENCES=1000 plays more; BARQUE_SEED chooses others, and BARQUE_SEQUENCE=N plays only one of them.
+// BARQUE_SEQUENCES=1000 runs more sequences, BARQUE_SEED picks different ones, and BARQUE_SEQUENCE=N runs only one.
 const count = Number(process.env['BARQUE_SEQUENCES'] ?? 12);
 const seed = Number(process.env['BARQUE_SEED'] ?? 1);
 const only = process.env['BARQUE_SEQUENCE'];
 /** Sequences mostly wait for their hosts, so several run at once, each on its own cluster. */
-const lanes = only === undefined ? 4 : 1;
+const concurrency = only === undefined ? 4 : 1;
 
 test(
-  'random operations from two copies of a workspace keep one etcd, every write, the Secrets and the site’s files, and report no false success',
+  'random operations from two workspace copies never split etcd, lose writes, Secrets or user files, or report a false success',
   { timeout: 120_000 + count * 20_000 },
   async () => {
     const sequences = fc.sample(fc.noBias(fc.array(action, { minLength: 4, maxLength: 9 })), { seed, numRuns: count });
-    const open = [...sequences.entries()].filter(([at]) => only === undefined || only === String(at));
+    const queue = [...sequences.entries()].filter(([index]) => only === undefined || only === String(index));
     const tally: Tally = new Map();
     const failures: string[] = [];
-    const lane = async (instance: number) => {
-      for (let next = open.shift(); next && failures.length < 5; next = open.shift()) {
-        const [at, actions]: [number, Action[]] = next;
-        await play(actions, { topology: at % 2 === 0 ? 'external' : 'stacked', instance, tally }).catch((error: unknown) => {
-          failures.push(`sequence ${at} of seed ${seed}: ${error instanceof Error ? error.message : String(error)}`);
+    const worker = async (instance: number) => {
+      for (let next = queue.shift(); next && failures.length < 5; next = queue.shift()) {
+        const [index, actions]: [number, Action[]] = next;
+        await play(actions, { topology: index % 2 === 0 ? 'external' : 'stacked', instance, tally }).catch((error: unknown) => {
+          failures.push(`sequence ${index} of seed ${seed}: ${error instanceof Error ? error.message : String(error)}`);
         });
       }
     };
-    await Promise.all(Array.from({ length: lanes }, (_, instance) => lane(instance)));
+    await Promise.all(Array.from({ length: concurrency }, (_, instance) => worker(instance)));
     if (process.env['BARQUE_SEQUENCES'] !== undefined)
       process.stdout.write(`${JSON.stringify(Object.fromEntries([...tally].sort()))}\n`);
     expect(failures).toEqual([]);

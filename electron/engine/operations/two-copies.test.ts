@@ -21,9 +21,9 @@ afterEach(() => a.close());
 
 const masters = ['master-1', 'master-2', 'master-3'];
 const backup = '20260131-093005';
-const specOf = async ({ workspace }: Practice) => specIn(await workspace.readSpec());
+const storedSpec = async ({ workspace }: Practice) => specIn(await workspace.readSpec());
 const withPorts = (spec: ClusterSpec): ClusterSpec => ({ ...spec, network: { ...spec.network, nodePorts: '20000-22767' } });
-const apiServerOf = (host: string) => a.harm(host).readFile(`${layout.staticPods}/kube-apiserver.yaml`);
+const apiServerManifest = (host: string) => a.harm(host).readFile(`${layout.staticPods}/kube-apiserver.yaml`);
 const succeeded = { outcome: 'success', problems: [] };
 
 async function twoCopies(...args: Parameters<typeof savedCluster>): Promise<ClusterSpec> {
@@ -33,7 +33,7 @@ async function twoCopies(...args: Parameters<typeof savedCluster>): Promise<Clus
   return saved.spec;
 }
 
-/** Leaves the hosts and a workspace as a release without generations would have. */
+/** Puts the hosts and a workspace into the state left by a release without record generations. */
 async function asEarlierRelease(practice: Practice, paths: readonly string[]): Promise<void> {
   const record = (await readRecord(practice.workspace.dir)) ?? expect.unreachable();
   await saveRecord(practice.workspace.dir, { ...record, generations: undefined });
@@ -41,41 +41,41 @@ async function asEarlierRelease(practice: Practice, paths: readonly string[]): P
 }
 
 describe('a stale copy of a workspace', () => {
-  it('cannot take the key for Secrets from the API servers, and makes its change after a sync', async () => {
+  it('cannot remove the Secrets encryption key from the API servers, and can apply its change after a sync', async () => {
     const spec = await twoCopies(3, 1);
     expect((await a.deploy({ spec: { ...spec, hardening: 'strict' } })).result).toMatchObject(succeeded);
     expect(await refusalOf(b.deploy({ spec: withPorts(spec) }))).toEqual(['workspace.stale']);
 
     expect(await b.sync()).toMatchObject({ changed: true, settings: ['hardening'], added: [], removed: [] });
     expect(await b.workspace.vault.get(encryptionKey)).toBe(await a.workspace.vault.get(encryptionKey));
-    expect((await b.deploy({ spec: withPorts(await specOf(b)) })).result).toMatchObject(succeeded);
-    for (const host of masters) expect(apiServerOf(host)).toMatch(/(?=.*--encryption-provider-config)(?=.*20000-22767)/s);
+    expect((await b.deploy({ spec: withPorts(await storedSpec(b)) })).result).toMatchObject(succeeded);
+    for (const host of masters) expect(apiServerManifest(host)).toMatch(/(?=.*--encryption-provider-config)(?=.*20000-22767)/s);
 
     expect(await refusalOf(a.deploy({ spec: { ...spec, hardening: 'strict' } }))).toEqual(['workspace.stale']);
     expect(await a.sync()).toMatchObject({ settings: ['network.nodePorts'] });
-    expect(await a.deploy({ spec: await specOf(a) })).toMatchObject({ changes: 0, result: succeeded });
+    expect(await a.deploy({ spec: await storedSpec(a) })).toMatchObject({ changes: 0, result: succeeded });
     expect(await b.sync()).toMatchObject({ changed: false });
   });
 
-  it('is refused by every operation after nodes were added, and knows them after a sync', async () => {
+  it('is refused by every operation after nodes were added, and learns of them in a sync', async () => {
     const spec = await twoCopies(3, 2, { spare: ['master-2', 'master-3', 'worker-2'] });
     await b.operate({ operation: 'back-up', name: backup }, { spec });
     expect((await a.deploy()).result).toMatchObject(succeeded);
     const before = await runningOn(a);
-    const orders: OperationRequest[] = [
+    const requests: OperationRequest[] = [
       { operation: 'restore', backup, ordered: '20260201-000000', cluster: 'practice' },
       { operation: 'leave', nodes: ['worker-1'] },
       { operation: 'reset', nodes: ['worker-2'] },
       { operation: 'reset', cluster: 'practice' },
       { operation: 'shut-down' },
     ];
-    for (const request of orders)
+    for (const request of requests)
       expect(await refusalOf(b.operate(request))).toEqual(['workspace.stale', 'cluster.added-elsewhere']);
     expect(await refusalOf(b.renew({ spec }))).toContain('workspace.stale');
     expect(await runningOn(a)).toEqual(before);
 
     expect(await b.sync(spec)).toMatchObject({ added: ['master-2', 'master-3', 'worker-2'] });
-    expect(await b.operate({ operation: 'leave', nodes: ['worker-2'] }, { spec: await specOf(b) })).toMatchObject(succeeded);
+    expect(await b.operate({ operation: 'leave', nodes: ['worker-2'] }, { spec: await storedSpec(b) })).toMatchObject(succeeded);
     expect(await a.sync()).toMatchObject({ removed: ['worker-2'] });
   });
 
@@ -88,7 +88,7 @@ describe('a stale copy of a workspace', () => {
     expect((await shownOn(a, 'master-1'))?.nodes.map(({ name }) => name)).toEqual(['master-1', 'worker-1']);
   });
 
-  it('gets the renewed certificates, and resumes no request from before the sync', async () => {
+  it('receives renewed certificates in a sync, and does not resume requests from before it', async () => {
     await twoCopies(1, 1);
     const cancel = new AbortController();
     const observer = ({ type }: { type: string }) => {
@@ -103,7 +103,7 @@ describe('a stale copy of a workspace', () => {
     expect(await latestRequest(b.workspace)).toBeUndefined();
   });
 
-  it('gets back a record that it has lost', async () => {
+  it('recovers a lost cluster record in a sync', async () => {
     await twoCopies(1, 1);
     await rm(join(b.workspace.dir, 'cluster-record.json'));
     expect(await refusalOf(b.deploy())).toEqual(['cluster.no-record']);
@@ -112,14 +112,14 @@ describe('a stale copy of a workspace', () => {
   });
 });
 
-it('a backup, a shutdown and a start leave the other copy current', async () => {
+it('a backup, a shutdown and a start do not make the other workspace copy stale', async () => {
   await twoCopies(1, 1);
   for (const request of [{ operation: 'back-up', name: backup }, { operation: 'shut-down' }, { operation: 'start' }] as const)
     expect(await a.operate(request)).toMatchObject(succeeded);
   expect(await b.deploy()).toMatchObject({ changes: 0, result: succeeded });
 });
 
-it('nothing is changed through a minority of the masters while etcd has a quorum, but a backup is made', async () => {
+it('allows a backup but no change if only a minority of the masters is reachable while etcd has quorum', async () => {
   await twoCopies(3, 1);
   blockSsh(a, new Set(['master-2', 'master-3']));
   expect(await refusalOf(a.operate({ operation: 'leave', nodes: ['worker-1'] }))).toEqual(['cluster.masters-unreached']);
@@ -130,8 +130,8 @@ it('nothing is changed through a minority of the masters while etcd has a quorum
 describe.each([
   ['the spec', [layout.record]],
   ['nothing', [layout.record, layout.applied]],
-])('a cluster of a release that kept %s on the masters', (_, missing) => {
-  it('gets a generation with its first change, and nothing restarts for that', async () => {
+])('a cluster from a release that stored %s on the masters', (_, missing) => {
+  it('gets a record generation with its first change, without any restart', async () => {
     await twoCopies(1, 2);
     await asEarlierRelease(a, missing);
     expect(await a.deploy()).toMatchObject({ changes: 0, result: succeeded });
@@ -142,7 +142,7 @@ describe.each([
     expect(await runningOn(a)).toEqual(running);
   });
 
-  it('is protected from a copy that has missed a worker', async () => {
+  it('is protected from a workspace copy that does not know about a new worker', async () => {
     await twoCopies(1, 2, { spare: ['worker-2'] });
     await a.deploy();
     await asEarlierRelease(b, missing);
@@ -153,11 +153,11 @@ describe.each([
   });
 });
 
-it('a setting that an earlier release has applied from another copy is not undone', async () => {
+it('does not revert a setting that an older release applied from another workspace copy', async () => {
   const spec = await twoCopies(1, 1);
   await a.deploy({ spec: { ...spec, hardening: 'strict' } });
   await asEarlierRelease(b, [layout.record]);
   expect(await refusalOf(b.deploy({ spec: withPorts(spec) }))).toEqual(['workspace.stale']);
   expect(await b.sync()).toMatchObject({ settings: ['hardening'] });
-  expect(await b.deploy({ spec: await specOf(b) })).toMatchObject({ changes: 0 });
+  expect(await b.deploy({ spec: await storedSpec(b) })).toMatchObject({ changes: 0 });
 });

@@ -25,14 +25,14 @@ const { signal } = new AbortController();
 const success = { outcome: 'success', problems: [] };
 const masters = ['master-1', 'master-2', 'master-3'];
 
-async function bundleOf(version: string) {
+async function buildBundle(version: string) {
   const bundle = join(practice.folder, version);
   await makePracticeBundle(bundle, version);
   return bundle;
 }
 
 const upgrade = async (version: string, options: OperateOptions = {}) =>
-  practice.operate({ operation: 'upgrade', bundle: await bundleOf(version), accepted: [] }, { spec, ...options });
+  practice.operate({ operation: 'upgrade', bundle: await buildBundle(version), accepted: [] }, { spec, ...options });
 
 async function versions() {
   const fleet = await practice.reach(spec);
@@ -46,30 +46,30 @@ async function versions() {
   };
 }
 
-const changedIn = (steps: string[]) => (event: RunEvent) => {
+const recordChangedSteps = (steps: string[]) => (event: RunEvent) => {
   if (event.type === 'step-finished' && event.outcome === 'changed') steps.push(event.step);
 };
-const labelsOf = (steps: readonly string[], title: string) =>
+const stepVersions = (steps: readonly string[], title: string) =>
   steps.filter((id) => id.startsWith(`${title}/`)).map((id) => id.split('@')[1]);
 
 it.each(['external', 'stacked'] as const)(
-  'three minor versions in one run: masters take each, a node is drained once: %s',
+  'upgrades three minor versions in one run, masters through each one, and drains each node once: %s',
   async (topology) => {
     ({ practice, spec } = await savedCluster(3, 1, { topology }));
     const steps: string[] = [];
     const staging: string[] = [];
     const observer = (event: RunEvent) => {
-      changedIn(steps)(event);
+      recordChangedSteps(steps)(event);
       if (/^step-(started|finished)$/.test(event.type) && 'step' in event && event.step.startsWith('stage-upgrade/master'))
         staging.push(event.type);
     };
     expect(await upgrade('1.37.3', { observer })).toMatchObject(success);
     expect(await versions()).toEqual({ state: 'standing', controlPlane: ['1.37.3'], etcd: ['3.7.0'], kubelets: ['v1.37.3'] });
     expect(staging, 'one master at a time').toEqual(masters.flatMap(() => ['step-started', 'step-finished']));
-    const thrice = (...all: string[]) => all.flatMap((version) => [version, version, version]);
-    expect(labelsOf(steps, 'upgrade-control-plane')).toEqual(thrice('1.35.12', '1.36.8', '1.37.3'));
-    expect(labelsOf(steps, 'upgrade-etcd')).toEqual(thrice('3.6.16', '3.7.0'));
-    expect(labelsOf(steps, 'drain')).toHaveLength(4);
+    const perMaster = (...all: string[]) => all.flatMap((version) => [version, version, version]);
+    expect(stepVersions(steps, 'upgrade-control-plane')).toEqual(perMaster('1.35.12', '1.36.8', '1.37.3'));
+    expect(stepVersions(steps, 'upgrade-etcd')).toEqual(perMaster('3.6.16', '3.7.0'));
+    expect(stepVersions(steps, 'drain')).toHaveLength(4);
     const backups = await listBackups(practice.workspace);
     expect(backups.map(({ kubernetes, etcd, tested }) => [kubernetes, etcd.version, tested])).toEqual([
       [['1.34.4'], '3.6.5', true],
@@ -80,12 +80,12 @@ it.each(['external', 'stacked'] as const)(
     ]);
 
     const stored = [(await readRecord(practice.workspace.dir))?.spec, specIn(await practice.workspace.readSpec())];
-    expect(stored.map((one) => one?.kubernetes.version)).toEqual(['1.37.3', '1.37.3']);
-    let again: Deployment | undefined;
-    expect(await upgrade('1.37.3', { decided: (deployment) => (again = deployment) })).toMatchObject(success);
+    expect(stored.map((storedSpec) => storedSpec?.kubernetes.version)).toEqual(['1.37.3', '1.37.3']);
+    let secondRun: Deployment | undefined;
+    expect(await upgrade('1.37.3', { decided: (deployment) => (secondRun = deployment) })).toMatchObject(success);
     expect(
-      again &&
-        changesOf(again)
+      secondRun &&
+        changesOf(secondRun)
           .map(({ id }) => id)
           .filter((id) => /^(upgrade|drain)/.test(id)),
     ).toEqual([]);
@@ -100,16 +100,16 @@ it.each(['external', 'stacked'] as const)(
   },
 );
 
-it('a patch release drains no node; afterwards a node joins with the new bundle, and a reset leaves nothing', async () => {
+it('drains no node for a patch release; a node can then join with the new bundle, and a reset leaves nothing', async () => {
   const saved = await savedCluster(3, 1, { spare: ['worker-1'] });
   ({ practice, spec } = saved);
   const apply = (bundle: string, wanted: ClusterSpec) =>
     practice.operate({ operation: 'deploy', bundle, accepted: [] }, { spec: wanted });
   expect(await apply(practice.hosts.bundle, spec)).toMatchObject(success);
   const steps: string[] = [];
-  expect(await upgrade('1.34.11', { observer: changedIn(steps) })).toMatchObject(success);
-  expect([labelsOf(steps, 'drain'), (await versions()).kubelets]).toEqual([[], ['v1.34.11']]);
-  const bundle = await bundleOf('1.34.11');
+  expect(await upgrade('1.34.11', { observer: recordChangedSteps(steps) })).toMatchObject(success);
+  expect([stepVersions(steps, 'drain'), (await versions()).kubelets]).toEqual([[], ['v1.34.11']]);
+  const bundle = await buildBundle('1.34.11');
   expect((await latestDeployRequest(practice.workspace))?.bundle).toBe(bundle);
 
   spec = withVersion({ ...spec, nodes: practice.spec.nodes }, '1.34.11');
@@ -119,7 +119,7 @@ it('a patch release drains no node; afterwards a node joins with the new bundle,
 });
 
 it.each(['upgrade-control-plane', 'upgrade-etcd', 'drain', 'upgrade-node', 'upgrade-system-pods'])(
-  'an upgrade that is cancelled after %s goes on from what the nodes have, and no apply downgrades them meanwhile',
+  'resumes an upgrade that was cancelled after %s, and refuses an apply that would downgrade in between',
   async (title) => {
     ({ practice, spec } = await savedCluster(3, 1));
     const stop = new AbortController();
@@ -144,7 +144,7 @@ it.each(['upgrade-control-plane', 'upgrade-etcd', 'drain', 'upgrade-node', 'upgr
   },
 );
 
-it('an API server that was stopped for its etcd member is started again after a cancel', async () => {
+it('restarts an API server that was stopped for its etcd member if the upgrade is cancelled', async () => {
   ({ practice, spec } = await savedCluster(3, 1, { topology: 'stacked' }));
   const stop = new AbortController();
   const observer = (event: RunEvent) => {
@@ -155,26 +155,29 @@ it('an API server that was stopped for its etcd member is started again after a 
     expect((await practice.run(host, ...controlPlaneQuery(barqueLayout))).output).toContain('kube-apiserver');
 });
 
-it('a master whose API server cannot start is rolled back, the run stops there, and the cluster can be applied as before', async () => {
+it('rolls back a master whose API server cannot start, stops there, and still allows an apply', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
-  const breaking = ({ plan }: Deployment) => {
+  const breakApiServer = ({ plan }: Deployment) => {
     for (const resource of plan.steps.flatMap(({ resources }) => resources))
       if (resource.kind === 'static-pods') Object.assign(resource, { timeoutSeconds: 0.5 });
       else if (resource.kind === 'file' && resource.path.endsWith('control-plane.yaml') && typeof resource.content === 'string')
         Object.assign(resource, { content: resource.content.replace('name: service-node-port-range', 'name: v') });
   };
   const steps: string[] = [];
-  expect(await upgrade('1.35.12', { decided: breaking, observer: changedIn(steps) })).toMatchObject({
+  expect(await upgrade('1.35.12', { decided: breakApiServer, observer: recordChangedSteps(steps) })).toMatchObject({
     outcome: 'failed',
     problems: [{ code: 'resource.not-in-place' }],
   });
-  expect([labelsOf(steps, 'upgrade-control-plane'), labelsOf(steps, 'roll-back-control-plane')]).toEqual([[], ['1.35.12']]);
+  expect([stepVersions(steps, 'upgrade-control-plane'), stepVersions(steps, 'roll-back-control-plane')]).toEqual([
+    [],
+    ['1.35.12'],
+  ]);
   expect(await versions()).toMatchObject({ state: 'standing', controlPlane: ['1.34.4'] });
   expect((await practice.deploy({ spec })).result).toMatchObject(success);
   expect(await upgrade('1.35.12')).toMatchObject(success);
 });
 
-it('a paused upgrade takes corrected settings, and a master that is lost in it is replaced as the refusal advises', async () => {
+it('resumes a paused upgrade with corrected settings, after a master lost during it was removed as the error advises', async () => {
   ({ practice, spec } = await savedCluster(3, 1));
   const stop = new AbortController();
   const observer = (event: RunEvent) => {
@@ -193,14 +196,14 @@ it('a paused upgrade takes corrected settings, and a master that is lost in it i
   for (const host of masters.slice(0, 2))
     expect(practice.harm(host).readFile(`${layout.staticPods}/kube-apiserver.yaml`)).toContain('--event-ttl=2h');
   const stored = [(await readRecord(practice.workspace.dir))?.spec, specIn(await practice.workspace.readSpec())];
-  expect(stored.map((one) => one?.merge)).toEqual([spec.merge, spec.merge]);
-  const apply = { operation: 'deploy', bundle: await bundleOf('1.36.8'), accepted: [] } satisfies AnyRequest;
+  expect(stored.map((storedSpec) => storedSpec?.merge)).toEqual([spec.merge, spec.merge]);
+  const apply = { operation: 'deploy', bundle: await buildBundle('1.36.8'), accepted: [] } satisfies AnyRequest;
   spec = withVersion(spec, '1.36.8');
   expect(await practice.operate(apply, { spec })).toMatchObject(success);
   expect(await versions()).toMatchObject({ state: 'standing', controlPlane: ['1.36.8'] });
 });
 
-it('what was changed on a host stops an upgrade, and a manifest that a repair has restored does not', async () => {
+it('blocks an upgrade on manual edits, but not on a manifest that a repair has restored', async () => {
   ({ practice, spec } = await savedCluster(1, 1));
   const [master, worker] = [practice.harm('master-1'), practice.harm('worker-1')];
   const scheduler = `${layout.staticPods}/kube-scheduler.yaml`;

@@ -20,8 +20,8 @@ import { declaredHostsOf } from '../../../../shared/components/chosen.ts';
 
 type ApplyRequest = RequestOf<'deploy'> | RequestOf<'verify'>;
 
-/** A replacement of a lost node is not held up by an edit. */
-const editsIn = (request: ApplyRequest): ApplyOptions['edits'] =>
+/** Manual edits must not block the replacement of a lost node. */
+const editPolicyFor = (request: ApplyRequest): ApplyOptions['edits'] =>
   request.operation === 'deploy' && request.discardEdits
     ? 'discard'
     : request.operation === 'verify' || request.purpose === 'replace'
@@ -31,9 +31,9 @@ const editsIn = (request: ApplyRequest): ApplyOptions['edits'] =>
 /** Reconciles the cluster with its spec. If there is nothing to change, only the tests run. */
 export const prepareApply: Prepare<ApplyRequest> = async (request, context, signal) => {
   const { workspace, spec, yaml, bundle, accepted, reach, conceal, blocked, hide, stage } = context;
-  const declared = declaredHostsOf(spec.endpoint.kind);
-  // endpoint hosts are not simulated: their addresses would be real ones
-  if (workspace.cluster.practice && declared) throw new ProblemError(declared.problems.practice());
+  const endpointHosts = declaredHostsOf(spec.endpoint.kind);
+  // endpoint hosts are not simulated, so their addresses would be real ones
+  if (workspace.cluster.practice && endpointHosts) throw new ProblemError(endpointHosts.problems.practice());
   const fleet = await context.connect(withEndpointHosts(spec, specsIn(await readRecord(workspace.dir))));
   const deployment = await prepareDeployment(
     {
@@ -45,7 +45,7 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
       secrets: reach.secrets,
       conceal,
       blocked,
-      edits: editsIn(request),
+      edits: editPolicyFor(request),
       onlyTests: request.operation === 'verify',
     },
     signal,
@@ -58,10 +58,10 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
     summary: (language) => (changes.length > 0 ? [changeSummary(changes, language)] : []),
     beforeStart: async (run) => {
       const { scope } = deployment.site;
-      // some settings have no step, such as the validity of later certificates
+      // some settings need no step, such as the validity of future certificates
       if (changes.length > 0 || (scope.kind === 'follow' && scope.settings.size > 0)) {
         await saveApplied(workspace, yaml, { bundle: request.bundle, accepted: request.accepted });
-        await keepAcceptances(deployment, run, hide);
+        await saveAcceptances(deployment, run, hide);
       }
       await saveChecks(deployment, run, hide);
     },
@@ -73,14 +73,14 @@ export const prepareApply: Prepare<ApplyRequest> = async (request, context, sign
   };
 };
 
-/** Stores the findings beside the journal, with who accepted them and why, for the report. */
-async function keepAcceptances({ workspace, warnings, accepted }: Deployment, run: string, hide: Mask): Promise<void> {
-  const taken = warnings.flatMap((finding) => {
+/** Saves the accepted blockers beside the journal, with who accepted them and why, for the report. */
+async function saveAcceptances({ workspace, warnings, accepted }: Deployment, run: string, hide: Mask): Promise<void> {
+  const entries = warnings.flatMap((finding) => {
     const acceptance = acceptanceOf(finding, accepted);
     return finding.severity === 'blocker' && acceptance
       ? [{ acceptance, finding: { ...finding, problem: maskProblem(finding.problem, hide) } }]
       : [];
   });
-  if (taken.length === 0) return;
-  await writeDurably(join(workspace.dir, 'runs', run, 'accepted.json'), `${JSON.stringify(taken, undefined, 2)}\n`, 0o600);
+  if (entries.length === 0) return;
+  await writeDurably(join(workspace.dir, 'runs', run, 'accepted.json'), `${JSON.stringify(entries, undefined, 2)}\n`, 0o600);
 }

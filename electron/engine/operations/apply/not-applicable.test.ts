@@ -4,12 +4,12 @@ import { savedCluster } from '../../simulator/saved-cluster.fixture.ts';
 import { readChecks, saveChecks } from '../../workspace/journal/saved-checks.ts';
 import type { Deployment } from '../deployment.ts';
 
-it('the report says N/A, and not passed, for a registry and an audit log that the cluster does not have', async () => {
+it('reports N/A rather than passed for the registry and audit log checks if the cluster has neither', async () => {
   const { practice, spec } = await savedCluster(3, 1);
   try {
     const planned: Deployment[] = [];
     const request = { operation: 'deploy', bundle: practice.hosts.bundle } as const;
-    await practice.operate({ ...request, accepted: [] }, { spec, decided: (one) => void planned.push(one) });
+    await practice.operate({ ...request, accepted: [] }, { spec, decided: (deployment) => void planned.push(deployment) });
     const run = (await practice.workspace.runs()).at(-1) ?? '';
     await saveChecks(planned[0] ?? expect.unreachable(), run, (text) => text);
     const saved = (await readChecks(practice.workspace, run)) ?? expect.unreachable();

@@ -17,7 +17,7 @@ import { type Problem, problem, throwAll } from '../../../../shared/problems/pro
 import { type Site, siteOf } from '../../../../shared/cluster/site.ts';
 import { connectivityCheckOf } from '../../../../shared/preflight/connectivity/check.ts';
 import { signatureFindings } from '../../bundle/signature/trust.ts';
-import { firstAsked } from '../first-asked.ts';
+import { firstAsked } from '../existing-cluster.ts';
 import { handOver } from '../hand-over.ts';
 import { dropRenewal, refuseUnfinishedRenewal } from '../../workspace/renewal-record.ts';
 import {
@@ -69,106 +69,114 @@ import { listBackups } from '../../workspace/backups/backups.ts';
 import { declaredHostsOf } from '../../../../shared/components/chosen.ts';
 
 export interface ApplyOptions extends DeploymentOptions {
-  /** What becomes of manual edits that the plan would overwrite; by default they stop it. `discard` also undoes all others. */
+  /** How to treat manual edits that the plan would overwrite; by default they block it. `discard` reverts all other edits too. */
   readonly edits?: 'discard' | 'overwrite' | undefined;
-  /** A verification reports what an apply would repair. */
+  /** Set by verify, which reports what apply would repair instead of repairing it. */
   readonly onlyTests?: boolean;
 }
 
 /**
- * Phases 1 and 2, and the plan. Observes the hosts and their cluster, decides what to change, runs the checks, creates missing
- * certificates on this machine, plans, and compares every resource with its host. Changes nothing on any host.
- * @throws {ProblemError} `cluster.*` and `spec.cannot-change` if this is not allowed for the cluster; blockers that were not
- * accepted
+ * Plans an apply: observes the hosts and the cluster, decides what to change, runs preflight, creates missing certificates on
+ * the operator's machine, builds the plan and diffs every resource against its host. Changes nothing on any host.
+ * @throws {ProblemError} `cluster.*` and `spec.cannot-change` if the cluster's state forbids it; blockers that were not accepted
  */
 export async function prepareDeployment(
   options: ApplyOptions,
   signal: AbortSignal,
-  at: (what: PreparationStage) => void = () => undefined,
+  enterStage: (stage: PreparationStage) => void = () => undefined,
 ): Promise<Deployment> {
-  const { workspace, spec: ordered, bundle } = options;
+  const { workspace, spec: requestedSpec, bundle } = options;
   const { uid } = workspace.cluster;
   const accepted = acceptedFor(bundle.digest, options.accepted);
   await refuseForgotten(workspace.dir);
-  at('survey');
-  const registry = await externalRegistry(ordered, options);
-  const [{ found, fleet }, keys] = await whileMakingKeys(workspace, ordered, async () => {
-    const look = (hosts: Fleet) => observeForPreflight(ordered, hosts, signal);
-    const [found, fleet] = await withoutFaulty(withoutLost(options.fleet, ordered), workersOf(ordered), look);
-    if (registry) await askRegistry(registry, fleet, found.facts, signal);
-    await askNeighbours(ordered, fleet, found.facts, signal);
-    return { found, fleet };
+  enterStage('survey');
+  const registry = await externalRegistry(requestedSpec, options);
+  const [{ observation, fleet }, keys] = await whileMakingKeys(workspace, requestedSpec, async () => {
+    const observe = (hosts: Fleet) => observeForPreflight(requestedSpec, hosts, signal);
+    const [observation, fleet] = await withoutFaulty(
+      ignoreRemovedEndpointHosts(options.fleet, requestedSpec),
+      workersOf(requestedSpec),
+      observe,
+    );
+    if (registry) await askRegistry(registry, fleet, observation.facts, signal);
+    await askNeighbours(requestedSpec, fleet, observation.facts, signal);
+    return { observation, fleet };
   });
-  at('check');
-  const before = await recordOf(workspace, found);
-  // one that was derived from an earlier workspace: the spec that it comes from is replaced when the run begins
-  if (before && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, before);
-  await refuseStale(workspace, before, fleet, found.observed, signal);
-  const spec = withFrozenDefaults(ordered, before);
-  if (before?.stage !== 'standing') throwAll(fleet.unreachable);
+  enterStage('check');
+  const storedRecord = await recordOf(workspace, observation);
+  // a record derived from an older workspace is saved now, because its source spec is replaced when the run begins
+  if (storedRecord && (await readRecord(workspace.dir)) === undefined) await saveRecord(workspace.dir, storedRecord);
+  await refuseStale(workspace, storedRecord, fleet, observation.observed, signal);
+  const spec = withFrozenDefaults(requestedSpec, storedRecord);
+  if (storedRecord?.stage !== 'standing') throwAll(fleet.unreachable);
   const decide = ({ observed }: Observation, record: ClusterRecord | undefined) => {
     const state = stateOf(uid, record, observed);
-    return { state, ...changesBetween({ spec, record, state, observed, etcdVersion: etcdVersionIn(bundle.manifest, spec) }) };
+    return { state, ...changesBetween({ spec, record, state, observed, etcdVersion: findEtcdVersion(bundle.manifest, spec) }) };
   };
-  const { state, scope, refused } = decide(found, before);
-  // that of a cluster that is gone can never be finished
+  const { state, scope, refused } = decide(observation, storedRecord);
+  // the renewal of a deleted cluster can never finish, so it must not block
   if (state.kind !== 'absent') await refuseUnfinishedRenewal(workspace.dir);
-  const health = await healthOf(options, fleet, found, before, state, signal);
+  const health = await checkDeployedHealth(options, fleet, observation, storedRecord, state, signal);
   const mayRepair = health !== undefined && !options.onlyTests && mayRepairInApply(health);
-  const repair = mayRepair ? repairOf(options, health, found.facts, { discardEdits: options.edits === 'discard' }) : undefined;
-  const repairs = repair !== undefined && repair.steps.length > 0 && repair.refused.length === 0;
-  // with nothing else to apply it needs no preflight of a deployment, and no working cluster
-  if (repairs && isApplied(spec, bundle.manifest, repair.health.record))
+  const repair = mayRepair
+    ? repairOf(options, health, observation.facts, { discardEdits: options.edits === 'discard' })
+    : undefined;
+  const hasRepair = repair !== undefined && repair.steps.length > 0 && repair.refused.length === 0;
+  // a repair with nothing else to apply needs neither preflight nor a working cluster
+  if (hasRepair && isApplied(spec, bundle.manifest, repair.health.record))
     return repairDeployment({ ...options, fleet }, repair, signal);
-  const hint = repairs ? [problem('repair.first', {})] : [];
-  // for hosts of another cluster, the checks report each host
+  const hint = hasRepair ? [problem('repair.first', {})] : [];
+  // for hosts of another cluster, preflight reports each host
   if (state.kind !== 'foreign' && refused.length > 0)
-    // the cluster may only be silent because these hosts were not reached
+    // the cluster may only look unresponsive because these hosts are unreachable
     throwAll(state.kind === 'silent' ? [...fleet.unreachable, ...refused, ...hint] : [...refused, ...fleet.unreachable, ...hint]);
-  throwAll(unreachableFrom(fleet, scope));
+  throwAll(blockingUnreachable(fleet, scope));
   const trust = await nodeTrust(workspace, spec);
-  // a cluster that is created anew has nothing of an earlier one on the same hosts
-  const record = scope.kind === 'create' && !scope.founded ? undefined : before;
-  const known = { record, scope, first: firstAsked(found.observed, before) };
-  const seen = siteOf(spec, uid, found.facts, bundle.manifest, known);
-  const timeoutFactor = fleet.nodes.get(seen.first.name)?.pace.chosen;
+  // a new cluster inherits nothing from an earlier one on the same hosts
+  const record = scope.kind === 'create' && !scope.founded ? undefined : storedRecord;
+  const knownState = { record, scope, first: firstAsked(observation.observed, storedRecord) };
+  const baseSite = siteOf(spec, uid, observation.facts, bundle.manifest, knownState);
+  const timeoutFactor = fleet.nodes.get(baseSite.first.name)?.pace.chosen;
   const endpointHosts =
     declaredHostsOf(spec.endpoint.kind) &&
-    (await probeEndpointHosts([spec, ...specsIn(before)], fleet.nodes, signal, [spec.endpoint.address]));
+    (await probeEndpointHosts([spec, ...specsIn(storedRecord)], fleet.nodes, signal, [spec.endpoint.address]));
   // a damaged backup must not prevent a deployment; a restore reports it
   const backups = scope.kind === 'create' ? await listBackups(workspace).catch(() => []) : [];
   const backedUp = backups.map((backup) => backup.record.spec);
   const site = {
-    ...seen,
+    ...baseSite,
     backedUp,
     endpointHosts,
     timeoutFactor,
     trust: trust?.publicKeys,
-    ...(await askWorkloads(seen, fleet, signal)),
+    ...(await askWorkloads(baseSite, fleet, signal)),
   };
-  const all = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
+  const allFindings = [...(await signatureFindings(bundle, workspace.cluster.practice === true)), ...runChecks(site)];
   // other findings on hosts of another cluster are irrelevant here
-  const findings = state.kind === 'foreign' ? all.filter(({ check }) => check === 'leftovers') : all;
+  const findings = state.kind === 'foreign' ? allFindings.filter(({ check }) => check === 'leftovers') : allFindings;
   const blockers = unacceptedBlockers(findings, accepted);
   if (blockers.length > 0) options.blocked?.(blockers);
-  throwAll(blockers.map((f) => f.problem));
+  throwAll(blockers.map((finding) => finding.problem));
   throwAll(refused);
   if (scope.kind === 'follow') await refuseOtherVersion(site, fleet, signal);
 
-  at('plan');
-  const wanted = repairs ? afterRepair(site, repair, planSite(site)) : planSite(site);
-  const atBegin = { ...recordAtBegin(site, before), ...(scope.kind === 'follow' && newer(found, before)) };
-  const recording: Recording = { found: before, atBegin, atEnd: (of) => recordAtEnd(site, atBegin, of) };
-  refuseUnsafe(recording, deferredForUnreachable(site), found.observed);
+  enterStage('plan');
+  const desiredPlan = hasRepair ? prependRepair(site, repair, planSite(site)) : planSite(site);
+  const atBegin = {
+    ...recordAtBegin(site, storedRecord),
+    ...(scope.kind === 'follow' && latestSighting(observation, storedRecord)),
+  };
+  const recording: Recording = { found: storedRecord, atBegin, atEnd: (outcome) => recordAtEnd(site, atBegin, outcome) };
+  refuseUnsafe(recording, deferredForUnreachable(site), observation.observed);
   const now = () => new Date();
   const keyInUse = changesHardening(site) ? await keyOnMasters(site, fleet, signal) : undefined;
-  const making = { workspace, site, secrets: options.secrets, keyInUse, keys };
-  const kept = await clusterMaterial(making, now(), signal);
-  const renamed = await renamedMaterial(kept, making, now(), signal);
-  const pki = repairs ? await withLeavesFor(repair, renamed, signal) : renamed;
-  const late = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets, ...registry?.late } };
-  const ofSteps = contextsOf({ fleet, bundle }, uid, {
-    pki: () => late,
+  const materialOptions = { workspace, site, secrets: options.secrets, keyInUse, keys };
+  const storedPki = await clusterMaterial(materialOptions, now(), signal);
+  const renamedPki = await renamedMaterial(storedPki, materialOptions, now(), signal);
+  const pki = hasRepair ? await withLeavesFor(repair, renamedPki, signal) : renamedPki;
+  const deferredPki = { ...pki, secrets: { ...pki.secrets, ...trust?.secrets, ...registry?.late } };
+  const baseContextOf = contextsOf({ fleet, bundle }, uid, {
+    pki: () => deferredPki,
     joinBy: async (node) => {
       const hostname = site.nodes.find(({ name }) => name === node)?.hostname ?? node;
       const credential = await joinCredential(pki, spec, joining(hostname), now());
@@ -181,43 +189,49 @@ export async function prepareDeployment(
     },
   });
 
-  at('compare');
-  const contextOf = health ? withHealthGate(ofSteps, { workspace, fleet }, health.record) : ofSteps;
+  enterStage('compare');
+  const contextOf = health ? withHealthGate(baseContextOf, { workspace, fleet }, health.record) : baseContextOf;
   const compare = (steps: Plan) => diffPlan(steps, (host) => contextOf(host, () => undefined, signal));
-  const asked = { plan: wanted, diffs: await compare(wanted) };
-  const isIdle = changesOf(asked).length === 0;
-  // an interrupted apply may have nothing left to do but to record its spec, of which the health check knows nothing yet
-  const isTested = health && isIdle && (options.onlyTests === true || isApplied(spec, bundle.manifest, health.record));
-  const plan = isTested ? withHealthTest(site, wanted, health) : wanted;
+  const desired = { plan: desiredPlan, diffs: await compare(desiredPlan) };
+  const isIdle = changesOf(desired).length === 0;
+  // an interrupted apply may only have its spec left to record, and the health check still compares with the old one
+  const needsHealthGate = health && isIdle && (options.onlyTests === true || isApplied(spec, bundle.manifest, health.record));
+  const plan = needsHealthGate ? appendHealthGate(site, desiredPlan, health) : desiredPlan;
   const diffs = new Map([
-    ...asked.diffs,
-    ...(await compare({ ...plan, steps: plan.steps.filter(({ id }) => !asked.diffs.has(id)) })),
+    ...desired.diffs,
+    ...(await compare({ ...plan, steps: plan.steps.filter(({ id }) => !desired.diffs.has(id)) })),
   ]);
-  const ofHealth = healthWarnings(health, { ...asked, site }, { isResumed: false, protectsEdits: options.edits === undefined });
+  const healthFindings = healthWarnings(
+    health,
+    { ...desired, site },
+    { isResumed: false, protectsEdits: options.edits === undefined },
+  );
   const conflicts = await objectConflicts(site, [...diffs.values()].flat(), fleet, signal);
   if (conflicts.length > 0) options.blocked?.(conflicts);
-  throwAll(conflicts.map((f) => f.problem));
+  throwAll(conflicts.map((finding) => finding.problem));
   const warnings = [
-    ...[...findings, ...fleet.unreachable.map(unreached), ...materialFindings(spec, pki)],
-    ...[...ofHealth, ...asWarnings([...editsShown(health), ...(repair?.warnings ?? [])])],
+    ...[...findings, ...fleet.unreachable.map(unreachableWarning), ...materialFindings(spec, pki)],
+    ...[...healthFindings, ...asWarnings([...editsShown(health), ...(repair?.warnings ?? [])])],
   ];
   const connectivityCheck = connectivityCheckOf(site);
-  const confirm = async (again: Observation): Promise<void> => {
-    const now = decide(again, await recordOf(workspace, again));
-    if (now.refused.length > 0 || !isSameScope(now.scope, scope))
-      throwAll([problem('cluster.changed-meanwhile', { was: state.kind, is: now.state.kind }), ...now.refused]);
+  const confirm = async (latest: Observation): Promise<void> => {
+    const current = decide(latest, await recordOf(workspace, latest));
+    if (current.refused.length > 0 || !isSameScope(current.scope, scope))
+      throwAll([problem('cluster.changed-meanwhile', { was: state.kind, is: current.state.kind }), ...current.refused]);
     if (state.kind === 'absent') await dropRenewal(workspace.dir);
-    await saveMaterial(workspace, pki, kept);
+    await saveMaterial(workspace, pki, storedPki);
     if (connectivityCheck) await saveConnectivityCheck(workspace.dir, { ...connectivityCheck, at: new Date().toISOString() });
   };
   const finish = async () => {
     await handOver({ workspace, plan, spec });
     const { parent } = spec.certificates;
     if (!parent) return;
-    // the company's key is needed once: the cluster has its own CAs now. A name may also be that of a login
-    const others = JSON.stringify({ ...spec, certificates: undefined });
-    const own = [parent.secret, parent.passphrase ?? []].flat();
-    await workspace.vault.remove(own.filter((name) => !isClusterSecret(name) && !others.includes(JSON.stringify(name))));
+    // the parent CA's key is no longer needed once the cluster has its own CAs; keep secrets that the spec also uses elsewhere
+    const restOfSpec = JSON.stringify({ ...spec, certificates: undefined });
+    const parentSecrets = [parent.secret, parent.passphrase ?? []].flat();
+    await workspace.vault.remove(
+      parentSecrets.filter((name) => !isClusterSecret(name) && !restOfSpec.includes(JSON.stringify(name))),
+    );
   };
   return {
     ...options,
@@ -236,74 +250,75 @@ export async function prepareDeployment(
   };
 }
 
-/** The health of a cluster whose deployment has finished. */
-async function healthOf(
+/** Checks the cluster's health; undefined unless its deployment has finished and a master is reachable. */
+async function checkDeployedHealth(
   { workspace, spec }: DeploymentOptions,
   fleet: Fleet,
-  look: Observation,
+  observation: Observation,
   record: ClusterRecord | undefined,
   { kind }: ClusterState,
   signal: AbortSignal,
 ): Promise<Checked['health']> {
-  const isThere = ['standing', 'degraded', 'silent'].includes(kind) && record?.stage === 'standing';
-  if (!isThere || !record.nodes.some(({ name, master }) => master && look.facts.has(name))) return undefined;
-  // the hosts that are about to join are no fault
-  return (await checkCluster(workspace, withAccessOf(record.spec, spec, []), fleet, signal, { look, record })).health;
+  const isDeployed = ['standing', 'degraded', 'silent'].includes(kind) && record?.stage === 'standing';
+  if (!isDeployed || !record.nodes.some(({ name, master }) => master && observation.facts.has(name))) return undefined;
+  // use the recorded spec, so that hosts about to join are not reported as faults
+  return (await checkCluster(workspace, withAccessOf(record.spec, spec, []), fleet, signal, { look: observation, record }))
+    .health;
 }
 
 const isApplied = (spec: ClusterSpec, { kubernetes }: BundleManifest, record: ClusterRecord): boolean =>
   kubernetes === spec.kubernetes.version &&
   pendingChanges(spec, record).length + (record.attempted?.length ?? 0) + (record.left?.length ?? 0) === 0;
 
-/** The changes of the spec come after the repair. */
-function afterRepair(site: Site, repair: Repair, plan: Plan): Plan {
+/** Makes the plan's steps wait for the repair steps. */
+function prependRepair(site: Site, repair: Repair, plan: Plan): Plan {
   const { steps } = planOf(site, repair.steps);
   const ids = steps.map(({ id }) => id);
   return { ...plan, steps: [...steps, ...plan.steps.map((step) => (step.needs.length > 0 ? step : { ...step, needs: ids }))] };
 }
 
-/** An apply that changes nothing must not pass an unhealthy cluster. With a finding that cannot pass, no other test is waited for. */
-function withHealthTest(site: Site, plan: Plan, { diagnoses }: Assessment): Plan {
+/** A no-op apply must not succeed on an unhealthy cluster. If a fault is permanent, the other tests are skipped. */
+function appendHealthGate(site: Site, plan: Plan, { diagnoses }: Assessment): Plan {
   const faults = diagnoses.filter(({ severity }) => severity !== 'advice');
   if (faults.length === 0) return plan;
-  const isLasting = faults.some(({ mayPass, problem: { code } }) => !mayPass && code !== 'health.single-point');
-  const before = isLasting ? [] : plan.steps;
-  const gate = planOf(site, [healthGate(site, [], [], isLasting ? 0 : 60)]).steps.map((step) => ({
+  const isPermanent = faults.some(({ mayPass, problem: { code } }) => !mayPass && code !== 'health.single-point');
+  const otherTests = isPermanent ? [] : plan.steps;
+  const gate = planOf(site, [healthGate(site, [], [], isPermanent ? 0 : 60)]).steps.map((step) => ({
     ...step,
-    needs: before.map(({ id }) => id),
+    needs: otherTests.map(({ id }) => id),
   }));
-  return { ...plan, steps: [...before, ...gate] };
+  return { ...plan, steps: [...otherTests, ...gate] };
 }
 
-/** Which members of etcd and which nodes work meanwhile makes no difference: each is looked at again when its step begins. */
+/** Ignores which etcd members and nodes are up: each is observed again when its step begins. */
 function isSameScope(a: Scope, b: Scope): boolean {
   if (a.kind === 'create' || b.kind === 'create') return a.kind === 'create' && b.kind === 'create' && a.founded === b.founded;
-  const lasting = (scope: Scope) => ({ ...scope, started: undefined, ailing: undefined });
-  return isDeepStrictEqual(lasting(a), lasting(b));
+  const comparable = (scope: Scope) => ({ ...scope, started: undefined, ailing: undefined });
+  return isDeepStrictEqual(comparable(a), comparable(b));
 }
 
-/** The version of the etcd program in the bundle. For an image it is unknown: a tag is only a name. */
-const etcdVersionIn = (manifest: BundleManifest, { etcd }: ClusterSpec): string | undefined =>
+/** The version of the etcd binary in the bundle. Unknown for stacked etcd, because an image tag proves nothing. */
+const findEtcdVersion = (manifest: BundleManifest, { etcd }: ClusterSpec): string | undefined =>
   etcd.topology === 'external'
     ? (findBinary(manifest, etcdProgram, 'amd64') ?? findBinary(manifest, etcdProgram, 'arm64'))?.version
     : undefined;
 
-/** Unreachable hosts that prevent the deployment: all of them, but if nodes join an existing cluster, only those nodes. */
-const unreachableFrom = ({ unreachable }: Fleet, scope: Scope): readonly Problem[] =>
+/** The unreachable hosts that block the apply: all of them, or only the joining nodes when a cluster is extended. */
+const blockingUnreachable = ({ unreachable }: Fleet, scope: Scope): readonly Problem[] =>
   scope.kind === 'follow' && scope.joining.size > 0
     ? unreachable.filter(({ host }) => host !== undefined && scope.joining.has(host))
     : unreachable;
 
-/** An endpoint host that is no longer in the spec need not be reached; preflight warns of it. */
-function withoutLost(fleet: Fleet, spec: ClusterSpec): Fleet {
+/** An endpoint host that was removed from the spec may be unreachable; preflight warns about it. */
+function ignoreRemovedEndpointHosts(fleet: Fleet, spec: ClusterSpec): Fleet {
   const hosts = new Set([...spec.nodes, ...endpointHostRows(spec)].map(({ name }) => name));
   return { ...fleet, unreachable: fleet.unreachable.filter(({ host }) => host === undefined || hosts.has(host)) };
 }
 
-const unreached = (found: Problem): Finding => ({ check: 'unreached', ...warning(found) });
+const unreachableWarning = (cause: Problem): Finding => ({ check: 'unreached', ...warning(cause) });
 
-/** The latest observation of the cluster. It never goes back to an earlier one. */
-function newer({ observed }: Observation, before: ClusterRecord | undefined): Pick<ClusterRecord, 'seen'> {
-  const seen = before?.stage === 'standing' ? (seenIn(observed) ?? before.seen) : before?.seen;
+/** The cluster's uid and etcd revision as last observed; falls back to the recorded ones. */
+function latestSighting({ observed }: Observation, previous: ClusterRecord | undefined): Pick<ClusterRecord, 'seen'> {
+  const seen = previous?.stage === 'standing' ? (seenIn(observed) ?? previous.seen) : previous?.seen;
   return seen === undefined ? {} : { seen };
 }

@@ -14,7 +14,7 @@ export const backupCommands: readonly SimulatedCommand[] = [
   { program: 'ls', matches: (argv) => argv.includes(layout.backups), run: listScheduledBackups },
 ];
 
-/** `etcdctl snapshot save PATH`: a member saves what it has, even without quorum. */
+/** `etcdctl snapshot save PATH`: a member saves its local data, even without quorum. */
 function saveSnapshot({ argv, machine, print }: Call, { etcd }: RunningMember): number {
   const [, , path = ''] = parseWords(argv);
   machine.files.write(path, 0o600, buildSnapshot(etcd.store));

@@ -7,7 +7,7 @@ import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { reconciling } from '../../resources/reconciling.fixture.ts';
 import { Drill } from './drill.ts';
 
-/** Time passes only while the drill waits, and each probe is sent every 50 ms of it. */
+/** Fake time advances only while the drill sleeps; every probe is sent once per 50 ms. */
 const world = vi.hoisted(() => ({ send: (): void => undefined, answers: (): boolean => true }));
 
 vi.mock('node:timers/promises', () => ({
@@ -38,92 +38,95 @@ const setup: DrillSetup = {
 };
 const healthCheck = { kind: 'proof', proof: { name: 'dns-settled' }, timeoutSeconds: 1 } as const;
 
-const successor: (msSinceFault: number) => string[] = () => ['d1'];
+const heldBySuccessor: (msSinceFault: number) => string[] = () => ['d1'];
 
-/** Keepalived is frozen on d2, which has the VIP. */
-function drilled({ outageMs = 1000, healsAfterMs = 15_000, holders = successor, isLostOnce = false } = {}) {
-  const happened: string[] = [];
+/** A drill that freezes Keepalived on d2, which holds the VIP. */
+function setUpDrill({ outageMs = 1000, healsAfterMs = 15_000, holders = heldBySuccessor, isLostOnce = false } = {}) {
+  const log: string[] = [];
   const results: FaultResult[] = [];
   let injectedAt = Infinity;
   let losses = Number(isLostOnce);
-  const since = () => Date.now() - injectedAt;
-  world.answers = () => since() < 0 || since() >= outageMs;
-  const nodeOf = (name: string) => {
+  const msSinceInjection = () => Date.now() - injectedAt;
+  world.answers = () => msSinceInjection() < 0 || msSinceInjection() >= outageMs;
+  const fakeNode = (name: string) => {
     const node = new MemoryNode();
     node.run = ([program, ...args]) => {
       if (program === 'ip')
-        return { status: 0, output: (since() < 0 ? ['d2'] : holders(since())).includes(name) ? ' 10.0.0.5/24' : '' };
+        return {
+          status: 0,
+          output: (msSinceInjection() < 0 ? ['d2'] : holders(msSinceInjection())).includes(name) ? ' 10.0.0.5/24' : '',
+        };
       if (program === 'test' && losses-- > 0)
         throw new ProblemError(problem('ssh.connection-lost', { address: name, reason: 'closed' }));
-      if (program === 'test') return { status: since() < healsAfterMs ? 0 : 1, output: '' };
+      if (program === 'test') return { status: msSinceInjection() < healsAfterMs ? 0 : 1, output: '' };
       if (args.join().includes('kill -STOP 4711')) {
-        happened.push(`frozen on ${name}`);
+        log.push(`frozen on ${name}`);
         injectedAt = Date.now();
       }
       return { status: 0, output: '4711\n' };
     };
     return [name, node] as const;
   };
-  const drill = new Drill(setup, new Map(['m1', 'd1', 'd2'].map(nodeOf)));
+  const drill = new Drill(setup, new Map(['m1', 'd1', 'd2'].map(fakeNode)));
   const inject = () =>
     drill.inject(
       { kind: 'fault', fault: 'keepalived', hosts: ['d1', 'd2'], healthChecks: [healthCheck] },
       {
         ...reconciling().context,
-        node: nodeOf('m1')[1],
-        prove: () => Promise.resolve(void happened.push('healthy')),
+        node: fakeNode('m1')[1],
+        prove: () => Promise.resolve(void log.push('healthy')),
         emit: (event) => {
           if (event.type === 'fault-measured') results.push(event.result);
         },
       },
     );
   const verdict = () => drill.verdict({ outcome: 'success', problems: [], skipped: [], steps: new Map(), notStarted: [] });
-  return { inject, verdict, happened, results };
+  return { inject, verdict, log, results };
 }
-const refusedWith = (code: string) => ({ problems: [{ code }] });
+const failureWith = (code: string) => ({ problems: [{ code }] });
 
-test("a fault hits the VIP's holder between two health checks, and a short outage passes", async () => {
-  const { inject, verdict, happened, results } = drilled();
+test("injects the fault on the VIP's holder between two health checks, and passes after a short outage", async () => {
+  const { inject, verdict, log, results } = setUpDrill();
   await inject();
-  expect(happened).toEqual(['healthy', 'frozen on d2', 'healthy']);
+  expect(log).toEqual(['healthy', 'frozen on d2', 'healthy']);
   expect(results).toMatchObject([{ host: 'd2', holders: ['d1'] }]);
   expect(results[0]?.probes.map(({ failed }) => failed)).toEqual([19, 19, 19, 19]);
   expect(verdict().outcome).toBe('success');
 });
 
-test('an outage over its budget lets the drill go on, and fails it in the end', async () => {
-  const { inject, verdict } = drilled({ outageMs: 12_000 });
+test('continues after an outage over budget, and fails the drill at the end', async () => {
+  const { inject, verdict } = setUpDrill({ outageMs: 12_000 });
   await inject();
-  expect(verdict()).toMatchObject({ outcome: 'failed', ...refusedWith('drill.over-budget') });
+  expect(verdict()).toMatchObject({ outcome: 'failed', ...failureWith('drill.over-budget') });
 });
 
-test('two holders of the VIP stop it, and what was measured is kept', async () => {
-  const { inject, results } = drilled({ holders: () => ['d1', 'd2'] });
-  await expect(inject()).rejects.toMatchObject(refusedWith('drill.split-brain'));
+test('stops the drill if two hosts hold the VIP, and keeps the measurements', async () => {
+  const { inject, results } = setUpDrill({ holders: () => ['d1', 'd2'] });
+  await expect(inject()).rejects.toMatchObject(failureWith('drill.split-brain'));
   expect(results).toHaveLength(1);
 });
 
-test('a VIP that is seen while it moves is no split brain', async () => {
-  const { inject, results } = drilled({ holders: (ms) => (ms < 12_500 ? ['d1', 'd2'] : ['d1']) });
+test('does not report a split brain for a VIP that is observed while it moves', async () => {
+  const { inject, results } = setUpDrill({ holders: (ms) => (ms < 12_500 ? ['d1', 'd2'] : ['d1']) });
   await inject();
   expect(results).toMatchObject([{ holders: ['d1'] }]);
 });
 
-test('a fault that does not heal stops it', async () => {
-  await expect(drilled({ healsAfterMs: Infinity }).inject()).rejects.toMatchObject(refusedWith('drill.fault-active'));
+test('stops the drill if a fault does not heal', async () => {
+  await expect(setUpDrill({ healsAfterMs: Infinity }).inject()).rejects.toMatchObject(failureWith('drill.fault-active'));
 });
 
-test('a step that is repeated after a lost connection injects nothing again', async () => {
-  const { inject, happened, results } = drilled({ isLostOnce: true });
-  await expect(inject()).rejects.toMatchObject(refusedWith('ssh.connection-lost'));
+test('does not inject the fault again when a step is retried after a lost connection', async () => {
+  const { inject, log, results } = setUpDrill({ isLostOnce: true });
+  await expect(inject()).rejects.toMatchObject(failureWith('ssh.connection-lost'));
   await inject();
-  expect(happened).toEqual(['healthy', 'frozen on d2', 'healthy']);
+  expect(log).toEqual(['healthy', 'frozen on d2', 'healthy']);
   expect(results).toHaveLength(1);
 });
 
-test('nothing is injected while a probe fails anyway', async () => {
-  const { inject, happened } = drilled();
+test('injects no fault while a probe is already failing', async () => {
+  const { inject, log } = setUpDrill();
   world.answers = () => false;
   await expect(inject()).rejects.toThrow('drill.probe-failed');
-  expect(happened).toEqual(['healthy']);
+  expect(log).toEqual(['healthy']);
 });

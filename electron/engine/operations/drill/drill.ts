@@ -23,14 +23,14 @@ import type { RunExtension } from '../deployment.ts';
 
 const timeoutMs = 2000;
 const pollMs = 250;
-/** Before a fault every probe must succeed this often in a row, within this time. */
+/** Before a fault is injected, every probe must succeed this many times in a row, within this time. */
 const baseline = { samples: 4, ms: 30_000 };
-/** How long a host may take to go down, by a reboot or by the operator's hand. */
-const hostSeconds = 600;
-/** A host that is silent for this long was unplugged. */
+/** How long a host may take to go down when it is rebooted or unplugged. */
+const hostDownSeconds = 600;
+/** A host that is unresponsive for this long counts as unplugged. */
 const unpluggedMs = 5000;
 
-/** A fault from its injection until it is measured. */
+/** The state of one fault, from its injection until it is measured. */
 interface Trial {
   readonly fault: FaultName;
   readonly victim: DrillNode;
@@ -38,15 +38,15 @@ interface Trial {
   readonly probes: readonly Probe[];
   readonly samples: ReadonlyMap<string, TimedSample[]>;
   injectedAt: number;
-  /** When the victim last answered that it still has the fault. */
+  /** When the victim last confirmed that the fault is active. */
   seenAt: number;
   healedAt?: number;
   holders?: readonly string[];
 }
 
-const isOfHost = (fault: FaultName): boolean => fault === 'reboot' || fault === 'unplug';
+const takesHostDown = (fault: FaultName): boolean => fault === 'reboot' || fault === 'unplug';
 
-/** Injects the faults of one run, and measures them. The runner repeats a step that loses a host; its fault is injected only once. */
+/** Injects and measures the faults of one run. The runner retries a step that loses its host; the fault is injected only once. */
 export class Drill implements RunExtension {
   readonly handlers: ResourceHandlers = { fault: (resource, context) => this.inject(resource, context) };
   readonly #findings: Problem[] = [];
@@ -59,20 +59,20 @@ export class Drill implements RunExtension {
     private readonly nodes: Nodes,
   ) {}
 
-  /** @throws {ProblemError} if the drill must not go on: the cluster is not healthy, or the fault cannot be measured */
+  /** @throws {ProblemError} if the drill must stop: the cluster is unhealthy, or the fault cannot be measured */
   readonly inject = async (resource: FaultResource, context: ResourceContext): Promise<void> => {
-    const healthy = async (): Promise<void> => {
+    const checkHealth = async (): Promise<void> => {
       for (const check of resource.healthChecks) await context.prove(check, context);
     };
     let trial = this.#trial;
     if (trial?.fault !== resource.fault) {
-      // the fault before has just ended with the same checks, unless the run was paused
-      if (Date.now() - this.#healthyAt > 2 * timeoutMs) await healthy();
-      trial = await this.#begin(resource, context);
+      // the previous fault has just ended with the same checks, unless the run was paused
+      if (Date.now() - this.#healthyAt > 2 * timeoutMs) await checkHealth();
+      trial = await this.#startTrial(resource, context);
     }
-    trial.healedAt ??= await this.#untilHealed(trial, context);
-    const measured = (recoveredAt?: number): void => {
-      const result = this.#result(trial, recoveredAt);
+    trial.healedAt ??= await this.#waitUntilHealed(trial, context);
+    const recordResult = (recoveredAt?: number): void => {
+      const result = this.#buildResult(trial, recoveredAt);
       this.stop();
       this.#findings.push(...findingsOf(result).filter(({ code }) => code !== 'drill.split-brain'));
       context.emit({ type: 'fault-measured', result });
@@ -80,12 +80,12 @@ export class Drill implements RunExtension {
     const { fault, victim } = trial;
     const stopIfSplit = ({ holders = [] }: Trial): void => {
       if (holders.length < 2) return;
-      measured();
+      recordResult();
       throw new ProblemError(problem('drill.split-brain', { fault, holders }, { host: victim.name }));
     };
     stopIfSplit(trial);
-    await healthy().catch((error: unknown) => {
-      if (error instanceof ProblemError && error.problems[0].code === 'proof.failed') measured();
+    await checkHealth().catch((error: unknown) => {
+      if (error instanceof ProblemError && error.problems[0].code === 'proof.failed') recordResult();
       throw error;
     });
     const { vip } = this.setup;
@@ -96,12 +96,12 @@ export class Drill implements RunExtension {
       stopIfSplit(trial);
     }
     const recoveredAt = (this.#healthyAt = Date.now());
-    // until the requests from before the recovery have ended
+    // wait for probe requests that were sent before the recovery
     await sleep(timeoutMs, undefined, { signal: context.signal });
-    measured(recoveredAt);
+    recordResult(recoveredAt);
   };
 
-  /** An outage over its budget does not stop the drill, but fails it in the end. */
+  /** An outage over budget does not stop the drill, but fails it at the end. */
   verdict(result: RunResult): RunResult {
     this.stop();
     if (this.#findings.length === 0) return result;
@@ -120,12 +120,12 @@ export class Drill implements RunExtension {
     return node;
   }
 
-  async #begin(resource: FaultResource, { node: master, signal, emit }: ResourceContext): Promise<Trial> {
+  async #startTrial(resource: FaultResource, { node: master, signal, emit }: ResourceContext): Promise<Trial> {
     const { setup, nodes } = this;
     const { fault } = resource;
     const victim = await victimOf(resource, setup, nodes, signal);
-    const from = setup.senders.find((name) => name !== victim.name);
-    const sender = setup.nodes.find(({ name }) => name === from);
+    const senderName = setup.senders.find((name) => name !== victim.name);
+    const sender = setup.nodes.find(({ name }) => name === senderName);
     if (!sender) throw new Error('a drill needs three masters');
     const [addresses] = await master.ask([run(15, quickKubectl(master.layout, ...addressesQuery(setup.namespace)))], signal);
     const probes = probesOf(setup, sender, victim, addresses.output);
@@ -138,14 +138,14 @@ export class Drill implements RunExtension {
       admin,
       (probe, sample) => samples.get(probe)?.push(sample),
     );
-    await untilAllSucceed(samples, sender, signal);
+    await waitForProbes(samples, sender, signal);
 
     const node = this.#node(victim);
     const script = injection(
       await breakagesOf(fault, victim, node, setup, signal),
-      isOfHost(fault) ? hostSeconds + 60 : setup.seconds,
+      takesHostDown(fault) ? hostDownSeconds + 60 : setup.seconds,
     );
-    // before the request, whose answer may be lost
+    // set before the request is sent, because its answer may be lost
     const trial: Trial = (this.#trial = { fault, victim, sender, probes, samples, injectedAt: Date.now(), seenAt: Date.now() });
     const [{ status, errors }] = await node.ask([run(45, ['sh', '-c', script])], signal);
     if (status !== 0)
@@ -155,30 +155,31 @@ export class Drill implements RunExtension {
     return trial;
   }
 
-  /** Waits for the host's own timer, or its boot. Returns the time. */
-  async #untilHealed(trial: Trial, { signal }: ResourceContext): Promise<number> {
+  /** Waits until the host's timer or a reboot has healed the fault. Returns that time. */
+  async #waitUntilHealed(trial: Trial, { signal }: ResourceContext): Promise<number> {
     const { fault, victim } = trial;
     const { vip, seconds, nodes, endpointHosts } = this.setup;
-    const at = { host: victim.name };
+    const location = { host: victim.name };
     for (;;) {
-      const [mark] = await this.#node(victim)
+      const [marker] = await this.#node(victim)
         .ask([run(15, ['test', '-e', faultDirectory])], signal)
         .catch((error: unknown) => {
-          // a shutdown may end the helper before the connection
-          if (!isOfHost(fault) || !(error instanceof ProblemError)) throw error;
-          throw new ProblemError(problem('ssh.connection-lost', { address: victim.name, reason: 'closed' }, at));
+          // a shutdown may kill the node helper before the connection closes
+          if (!takesHostDown(fault) || !(error instanceof ProblemError)) throw error;
+          throw new ProblemError(problem('ssh.connection-lost', { address: victim.name, reason: 'closed' }, location));
         });
       const now = Date.now();
-      if (mark.status === 1 || (fault === 'unplug' && now - trial.seenAt > unpluggedMs)) {
+      if (marker.status === 1 || (fault === 'unplug' && now - trial.seenAt > unpluggedMs)) {
         if (fault === 'unplug') trial.injectedAt = trial.seenAt;
         return now;
       }
       trial.seenAt = now;
       const elapsed = (now - trial.injectedAt) / 1000;
-      if (isOfHost(fault) && elapsed > hostSeconds) throw new ProblemError(problem('drill.not-injected', { fault }, at));
-      // the clean-up heals it
-      if (!isOfHost(fault) && elapsed > seconds + 8) throw new ProblemError(problem('drill.fault-active', {}, at));
-      if (vip !== undefined && !isOfHost(fault) && elapsed > seconds - 3) {
+      if (takesHostDown(fault) && elapsed > hostDownSeconds)
+        throw new ProblemError(problem('drill.not-injected', { fault }, location));
+      // the clean-up steps will heal it
+      if (!takesHostDown(fault) && elapsed > seconds + 8) throw new ProblemError(problem('drill.fault-active', {}, location));
+      if (vip !== undefined && !takesHostDown(fault) && elapsed > seconds - 3) {
         const hosts = (endpointHosts.length > 0 ? endpointHosts : nodes.filter(({ master }) => master)).map(({ name }) => name);
         trial.holders ??= await settledHolders(() => holdersOf(this.nodes, hosts, vip, signal), signal);
       }
@@ -186,7 +187,10 @@ export class Drill implements RunExtension {
     }
   }
 
-  #result({ fault, victim, sender, probes, samples, injectedAt, healedAt, holders }: Trial, recoveredAt?: number): FaultResult {
+  #buildResult(
+    { fault, victim, sender, probes, samples, injectedAt, healedAt, holders }: Trial,
+    recoveredAt?: number,
+  ): FaultResult {
     const { apiSeconds, workloadSeconds } = this.setup.budget;
     const endedAt = Date.now();
     return {
@@ -209,24 +213,24 @@ export class Drill implements RunExtension {
   }
 }
 
-/** The hosts do not answer at the same instant, so a VIP that just moves is seen on two of them, or on none. */
-async function settledHolders(look: () => Promise<string[]>, signal: AbortSignal): Promise<string[]> {
-  const holders = await look();
+/** Hosts answer at different instants, so a moving VIP can appear on two of them or on none. Query again in that case. */
+async function settledHolders(findHolders: () => Promise<string[]>, signal: AbortSignal): Promise<string[]> {
+  const holders = await findHolders();
   if (holders.length === 1) return holders;
   await sleep(2 * pollMs, undefined, { signal });
-  return look();
+  return findHolders();
 }
 
-/** @throws {ProblemError} `drill.probe-failed`: a probe that fails anyway, or cannot be sent, would say nothing of the fault */
-async function untilAllSucceed(samples: Trial['samples'], sender: DrillNode, signal: AbortSignal): Promise<void> {
-  const end = Date.now() + baseline.ms;
+/** @throws {ProblemError} `drill.probe-failed`: a probe that already fails, or cannot be sent, cannot measure the fault */
+async function waitForProbes(samples: Trial['samples'], sender: DrillNode, signal: AbortSignal): Promise<void> {
+  const deadline = Date.now() + baseline.ms;
   for (;;) {
     await sleep(pollMs, undefined, { signal });
     const failing = [...samples].filter(
-      ([, own]) => own.slice(-baseline.samples).filter(({ isOk }) => isOk).length < baseline.samples,
+      ([, probeSamples]) => probeSamples.slice(-baseline.samples).filter(({ isOk }) => isOk).length < baseline.samples,
     );
     if (failing.length === 0) return;
-    if (Date.now() > end)
+    if (Date.now() > deadline)
       throwAll(failing.slice(0, 3).map(([probe]) => problem('drill.probe-failed', { probe }, { host: sender.name })));
   }
 }

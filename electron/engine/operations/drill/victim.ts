@@ -19,9 +19,9 @@ import { idsQuery, runningOf, startsQuery } from '../../resources/running-contai
 import { keepalivedRun } from '../../../../shared/components/endpoint/keepalived/keepalived.ts';
 import { ctr } from '../../../../shared/model/host-layout.ts';
 
-const endpointHostPids = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
+const keepalivedPidsQuery = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
 
-/** The host on which a fault hurts most now: that with the VIP, or else etcd's leader. @throws {ProblemError} `drill.not-injected` */
+/** Picks the host where a fault hurts most: the VIP's holder, or else the etcd leader. @throws {ProblemError} `drill.not-injected` */
 export async function victimOf(
   { fault, hosts }: FaultResource,
   setup: DrillSetup,
@@ -36,21 +36,21 @@ export async function victimOf(
       return (await node?.ask([query(node)], signal))?.[0].output ?? '';
     }),
   );
-  const leader = hosts.find((_, at) => etcdStates(states[at] ?? '')?.[0]?.leads);
+  const leader = hosts.find((_, index) => etcdStates(states[index] ?? '')?.[0]?.leads);
   const ranked = [holder, leader, ...hosts].filter((host) => host !== undefined);
-  const special: Partial<Record<FaultName, readonly (string | undefined)[]>> = {
+  const candidatesByFault: Partial<Record<FaultName, readonly (string | undefined)[]>> = {
     'etcd-leader': [leader],
     'etcd-member': ranked.filter((host) => host !== leader),
     keepalived: [holder],
     'backend-network': ranked.filter((host) => host !== holder),
   };
-  const [name] = special[fault] ?? ranked;
+  const [name] = candidatesByFault[fault] ?? ranked;
   const victim = [...setup.nodes, ...setup.endpointHosts].find((node) => node.name === name);
   if (victim === undefined) throw new ProblemError(problem('drill.not-injected', { fault }));
   return victim;
 }
 
-/** What breaks on the victim. @throws {ProblemError} `drill.not-injected` if its process does not run */
+/** The breakages that make up a fault on the victim. @throws {ProblemError} `drill.not-injected` if the target process is not running */
 export async function breakagesOf(
   fault: FaultName,
   victim: DrillNode,
@@ -58,13 +58,13 @@ export async function breakagesOf(
   setup: DrillSetup,
   signal: AbortSignal,
 ): Promise<Breakage[]> {
-  const found = (text: string): number[] => {
+  const parsePids = (text: string): number[] => {
     // 0 and 1 would signal a process group and systemd
     const pids = [...text.matchAll(/^(?:MainPID=)?([1-9]\d{0,8})\b/gm)].map(([, pid]) => Number(pid)).filter((pid) => pid > 1);
     if (pids.length === 0) throw new ProblemError(problem('drill.not-injected', { fault }, { host: victim.name }));
     return pids.slice(0, 100);
   };
-  const inStaticPod = async (container: string): Promise<number[]> => {
+  const findStaticPodPids = async (container: string): Promise<number[]> => {
     const { seconds, argv } = idsQuery(node.layout, {
       namespace: 'kube-system',
       pod: `${container}-${victim.hostname}`,
@@ -72,31 +72,31 @@ export async function breakagesOf(
     });
     const starts = startsQuery(node.layout);
     const [running] = runningOf(...(await node.ask([run(seconds, argv), run(starts.seconds, starts.argv)], signal)));
-    return found(running ? (await node.ask([run(15, ctr(node.layout, 'tasks', 'ps', running.id))], signal))[0].output : '');
+    return parsePids(running ? (await node.ask([run(15, ctr(node.layout, 'tasks', 'ps', running.id))], signal))[0].output : '');
   };
-  const withoutVip = async (): Promise<Breakage[]> => {
+  const dropVip = async (): Promise<Breakage[]> => {
     const { vip, endpointHosts } = setup;
     if (vip === undefined || !(endpointHosts.length === 0 ? victim.master : endpointHosts.includes(victim))) return [];
     const pids = victim.master
-      ? await inStaticPod(keepalivedContainer)
-      : found((await node.ask([endpointHostPids], signal))[0].output);
+      ? await findStaticPodPids(keepalivedContainer)
+      : parsePids((await node.ask([keepalivedPidsQuery], signal))[0].output);
     return [frozen(pids), withoutAddress(vip)];
   };
   switch (fault) {
     case 'api-server':
-      return [killed(await inStaticPod('kube-apiserver'))];
+      return [killed(await findStaticPodPids('kube-apiserver'))];
     case 'etcd-member':
     case 'etcd-leader': {
-      if (setup.etcd.isStacked) return [frozen(await inStaticPod('etcd'))];
+      if (setup.etcd.isStacked) return [frozen(await findStaticPodPids('etcd'))];
       const [unit] = await node.ask([run(15, ['systemctl', 'show', '--property=MainPID', node.layout.etcdUnit])], signal);
-      return [frozen(found(unit.output))];
+      return [frozen(parsePids(unit.output))];
     }
     case 'keepalived':
-      return withoutVip();
+      return dropVip();
     case 'master-network':
     case 'backend-network':
     case 'worker-network':
-      return [...(await withoutVip()), isolated(setup.sshPorts, setup.podSubnet, setup.seconds)];
+      return [...(await dropVip()), isolated(setup.sshPorts, setup.podSubnet, setup.seconds)];
     case 'reboot':
       return [rebooted];
     case 'unplug':

@@ -9,45 +9,45 @@ import { keyOnMasters } from '../../cluster/material/encryption-key.ts';
 import { read } from '../../node/verbs.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 
-/** A file on a master, and what the workspace calls its content. */
+/** A file on a master, and the name under which the workspace stores its content. */
 interface MaterialFile {
   readonly path: string;
   readonly certificate?: string;
   readonly secret?: string;
 }
 
-/** In bytes; a chain of certificates has a few thousand. */
-const LARGEST = 64 * 1024;
+/** A certificate chain has a few thousand bytes. */
+const maxFileBytes = 64 * 1024;
 
 /**
- * The certificates and keys of a cluster, as its masters have them: the CAs and every leaf that lies beside its key. The masters do not have
- * the key of an external etcd's CA. Changes nothing.
+ * Reads a cluster's PKI from its masters: the CAs, and every leaf certificate that is stored beside its key. The CA key of an
+ * external etcd is only there with automatic renewal. Changes nothing.
  */
 export async function readMaterial(site: Site, { nodes }: Pick<Fleet, 'nodes'>, signal: AbortSignal): Promise<ClusterPki> {
-  const found: ClusterPki = { certificates: {}, secrets: {} };
+  const pki: ClusterPki = { certificates: {}, secrets: {} };
   await Promise.all(
     site.masters.map(async ({ name }) => {
       const node = nodes.get(name);
       if (node === undefined) return;
-      const files = [...authorities(site), ...leaves(site, name)];
+      const files = [...authorityFiles(site), ...leafFiles(site, name)];
       const texts = await node.ask(
-        files.map(({ path }) => read(path, LARGEST)),
+        files.map(({ path }) => read(path, maxFileBytes)),
         signal,
       );
       files.forEach(({ certificate, secret }, i) => {
         const text = texts[i]?.toString('utf8');
         if (text === undefined) return;
-        if (certificate !== undefined) found.certificates[certificate] ??= text;
-        if (secret !== undefined) found.secrets[secret] ??= text;
+        if (certificate !== undefined) pki.certificates[certificate] ??= text;
+        if (secret !== undefined) pki.secrets[secret] ??= text;
       });
     }),
   );
   const key = await keyOnMasters(site, { nodes }, signal);
-  if (key !== undefined) found.secrets[encryptionKey] = key;
-  return found;
+  if (key !== undefined) pki.secrets[encryptionKey] = key;
+  return pki;
 }
 
-function authorities({ spec }: Site): MaterialFile[] {
+function authorityFiles({ spec }: Site): MaterialFile[] {
   const pki = layout.kubernetesPki;
   const { etcdAuthority, kubernetesAuthority, frontProxyAuthority, serviceAccount } = pkiNames;
   const stacked = spec.etcd.topology === 'stacked';
@@ -65,7 +65,7 @@ function authorities({ spec }: Site): MaterialFile[] {
   ];
 }
 
-const leaves = (site: Site, host: string): MaterialFile[] =>
+const leafFiles = (site: Site, host: string): MaterialFile[] =>
   leavesOf(site).flatMap(({ on, group, names }) =>
     on?.host === host && on.lies.as === 'pair' && group !== 'kubelet'
       ? [

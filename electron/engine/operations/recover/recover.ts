@@ -22,7 +22,7 @@ import { quickKubectl } from '../../cluster/health/kubernetes.ts';
 import { isClusterSecret } from '../../secrets/vault.ts';
 import { isBegun, saveRecord } from '../../workspace/record.ts';
 import { adoptCluster, type Workspace } from '../../workspace/workspace.ts';
-import { firstAsked } from '../first-asked.ts';
+import { firstAsked } from '../existing-cluster.ts';
 import { readMaterial } from './read-material.ts';
 import { differ, nextGeneration, unknownGenerations } from '../../../../shared/cluster/generation.ts';
 import type { NodeIdentity } from '../../../../shared/model/identity.ts';
@@ -31,71 +31,71 @@ import { currentUser } from '../../hosts/reach.ts';
 import { newRunId } from '../../workspace/run-id.ts';
 
 export interface Recovering {
-  /** A new workspace, of which nothing was deployed. */
+  /** A new workspace from which nothing was deployed. */
   readonly workspace: Workspace;
-  /** How the hosts are reached: one master is enough where the masters have the spec, else it is the whole spec. */
+  /** How to reach the hosts. One master is enough if the masters store the spec; otherwise the whole spec is needed. */
   readonly spec: ClusterSpec;
-  /** The text of that spec, which is kept where it says the same as the cluster's own. */
+  /** The text of that spec. It is saved if it matches the cluster's own spec. */
   readonly yaml?: string;
   readonly reach: ConnectOptions;
-  /** Secrets of the lost workspace's vault, of which those of the cluster are used. They are only stored if they fit the cluster. */
+  /** Secrets from the lost workspace's vault. Only the cluster's are used, and only stored if they match the cluster. */
   readonly lost?: Readonly<Record<string, string>>;
-  /** Called once all of it fits together, and before anything is kept. */
+  /** Called after all validation, before anything is saved. */
   readonly before?: (record: ClusterRecord) => Promise<void>;
-  /** Whether the rows of that spec get the names that their nodes have; otherwise other names are refused. */
+  /** Whether nodes in `spec` are renamed to their names in the cluster; otherwise a different name is refused. */
   readonly renames?: boolean;
 }
 
-/** What is known of the cluster again, and what is not. */
+/** The recovered record, and warnings about what could not be recovered. */
 export interface Recovered {
   readonly record: ClusterRecord;
   readonly warnings: readonly Problem[];
 }
 
 /**
- * Makes a new workspace that of an existing cluster whose workspace was lost. Settings come from the spec that the masters keep, names of nodes
- * from Kubernetes, certificates and keys from the masters; a key that they do not have may be in the vault already. Hosts are not changed.
- * The record is written last, so that an interrupted recovery is just repeated.
+ * Rebuilds the lost workspace of an existing cluster. Settings come from the spec on the masters, node names from Kubernetes,
+ * certificates and keys from the masters; a key that they lack may already be in the vault. Hosts are not changed. The record
+ * is written last, so an interrupted recovery can simply be repeated.
  * @throws {ProblemError} `recover.*`, `check.node-address`, `ssh.*`, `root.*`, `pki.*`, `cluster.identity-unknown`
  */
 export async function recover(
-  { workspace, spec: typed, yaml, reach, lost = {}, before, renames = false }: Recovering,
+  { workspace, spec: enteredSpec, yaml, reach, lost = {}, before, renames = false }: Recovering,
   signal: AbortSignal,
 ): Promise<Recovered> {
   if (await isBegun(workspace.dir)) throw new ProblemError(problem('recover.in-use', { path: workspace.dir }));
-  const applied = await withHosts(typed, reach, signal, (fleet) => appliedSpec(typed, fleet, signal));
-  const given = applied && renames ? renamed(typed, applied) : typed;
-  if (applied) refuseMisnamed(applied, given);
-  const also = given.nodes.map(({ name }) => name);
-  const spec = applied === undefined ? given : withAccessOf(applied, given, also);
+  const applied = await withHosts(enteredSpec, reach, signal, (fleet) => readAppliedSpec(enteredSpec, fleet, signal));
+  const operatorSpec = applied && renames ? withAppliedNames(enteredSpec, applied) : enteredSpec;
+  if (applied) refuseMisnamed(applied, operatorSpec);
+  const extraHosts = operatorSpec.nodes.map(({ name }) => name);
+  const spec = applied === undefined ? operatorSpec : withAccessOf(applied, operatorSpec, extraHosts);
   return withHosts(spec, reach, signal, async (fleet) => {
-    const look = await observeCluster(spec, fleet, signal);
-    const uid = uidIn(look);
-    throwAll(nics.run(siteOf(spec, uid, look.facts, noBundle.manifest)).map((finding) => finding.problem));
-    const seen = recordIn(uid, look, spec);
-    const record = withHistory(seen, await readReplicas(uid, mastersIn(seen), fleet, signal));
-    const known = { record, scope: following, first: firstAsked(look.observed, record) };
-    const site = siteOf(record.spec, uid, look.facts, noBundle.manifest, known);
-    await refuseOther(site, fleet, signal);
+    const observation = await observeCluster(spec, fleet, signal);
+    const uid = findClusterUid(observation);
+    throwAll(nics.run(siteOf(spec, uid, observation.facts, noBundle.manifest)).map((finding) => finding.problem));
+    const observedRecord = rebuildRecord(uid, observation, spec);
+    const record = withHistory(observedRecord, await readReplicas(uid, mastersIn(observedRecord), fleet, signal));
+    const knownState = { record, scope: existingClusterScope, first: firstAsked(observation.observed, record) };
+    const site = siteOf(record.spec, uid, observation.facts, noBundle.manifest, knownState);
+    await refuseConfigMismatch(site, fleet, signal);
 
-    const found = await readMaterial(site, fleet, signal);
+    const masterPki = await readMaterial(site, fleet, signal);
     const { vault } = workspace;
-    const kept = { ...(await vault.getAll((await vault.names()).filter(isClusterSecret))), ...lost };
-    const pki = { certificates: found.certificates, secrets: { ...kept, ...found.secrets } };
-    // what does not belong together is refused before anything is kept
+    const storedSecrets = { ...(await vault.getAll((await vault.names()).filter(isClusterSecret))), ...lost };
+    const pki = { certificates: masterPki.certificates, secrets: { ...storedSecrets, ...masterPki.secrets } };
+    // refuse mismatched CA certificates and keys before anything is saved
     savedAuthorities((names) => ({ certificate: pki.certificates[names.certificate], key: pki.secrets[names.key] }), new Date());
     await before?.(record);
     await adoptCluster(workspace, { uid, name: record.spec.name });
     await saveMaterial(workspace, pki, undefined);
-    // the operator's own certificate, which no host has
+    // issue the admin certificate, which no host has
     await clusterMaterial({ workspace, site, secrets: reach.secrets }, new Date(), signal);
-    await workspace.keepSpec(yaml !== undefined && isSame(record.spec, given) ? yaml : textOf(record.spec));
+    await workspace.keepSpec(yaml !== undefined && matchesApplied(record.spec, operatorSpec) ? yaml : textOf(record.spec));
     await saveRecord(workspace.dir, record);
-    return { record, warnings: [...fleet.unreachable, ...lacking(pki.certificates, pki.secrets)] };
+    return { record, warnings: [...fleet.unreachable, ...missingKeyWarnings(pki.certificates, pki.secrets)] };
   });
 }
 
-const following: Site['scope'] = {
+const existingClusterScope: Site['scope'] = {
   kind: 'follow',
   joining: new Set(),
   started: new Set(),
@@ -104,7 +104,7 @@ const following: Site['scope'] = {
   left: new Set(),
 };
 
-/** Does work with the hosts that answer. @throws {ProblemError} `ssh.*`, `root.*` if there are none */
+/** Runs `work` with the reachable hosts. @throws {ProblemError} `ssh.*`, `root.*` if there are none */
 const withHosts = <T>(
   spec: ClusterSpec,
   reach: ConnectOptions,
@@ -117,116 +117,126 @@ const withHosts = <T>(
   });
 
 /**
- * The spec that the masters keep; undefined for a cluster of an earlier Barque. Only those are asked that the operator calls masters: another host
- * could say anything. How hosts are reached comes from the operator alone, or a host could ask for logins.
+ * Reads the spec stored on the masters; undefined for a cluster from an older release. Only hosts that the operator lists as
+ * masters are trusted for this. SSH settings come from the operator alone, or a host could obtain credentials.
  */
-async function appliedSpec(given: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<ClusterSpec | undefined> {
-  const masters = given.nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
+async function readAppliedSpec(operatorSpec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<ClusterSpec | undefined> {
+  const masters = operatorSpec.nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
   const applied = (await readReplicas(undefined, masters, fleet, signal)).find((replica) => replica.applied)?.applied;
-  return applied && withoutLogins(applied, given);
+  return applied && withoutLogins(applied, operatorSpec);
 }
 
 const isUid = (text: string): boolean => /^[0-9a-f]{32}$/.test(text);
 
-/** The uid that all hosts are marked with. @throws {ProblemError} `recover.no-cluster`, `recover.several` */
-function uidIn({ facts }: Observation): string {
-  const marks = new Map([...facts].flatMap(([host, { cluster = '' }]) => (isUid(cluster) ? [[host, cluster] as const] : [])));
-  const [uid, ...others] = new Set(marks.values());
+/** The cluster uid in the hosts' markers, which must agree. @throws {ProblemError} `recover.no-cluster`, `recover.several` */
+function findClusterUid({ facts }: Observation): string {
+  const markers = new Map([...facts].flatMap(([host, { cluster = '' }]) => (isUid(cluster) ? [[host, cluster] as const] : [])));
+  const [uid, ...others] = new Set(markers.values());
   if (uid === undefined) throw new ProblemError(problem('recover.no-cluster', { hosts: [...facts.keys()] }));
   if (others.length > 0)
-    throw new ProblemError(problem('recover.several', { marks: [...marks].map(([host, mark]) => `${host}: ${mark}`) }));
+    throw new ProblemError(problem('recover.several', { marks: [...markers].map(([host, marker]) => `${host}: ${marker}`) }));
   return uid;
 }
 
-/** What the lost workspace knew of its nodes. @throws {ProblemError} `recover.not-standing`, `recover.unknown-nodes` */
-function recordIn(uid: string, { observed, facts }: Observation, spec: ClusterSpec): ClusterRecord {
+/** Rebuilds the record from the Node objects. @throws {ProblemError} `recover.not-standing`, `recover.unknown-nodes` */
+function rebuildRecord(uid: string, { observed, facts }: Observation, spec: ClusterSpec): ClusterRecord {
   const state = stateOf(uid, undefined, observed);
   if (answeringMasters(observed).length === 0 || state.kind !== 'standing')
     throw new ProblemError(problem('recover.not-standing', { state: state.kind }));
   const objects = observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
-  const isRow = (address: string) => spec.nodes.some((row) => nodeAddressOf(row) === address);
-  // kubelets write what is said here: none may have the address or the name of another node
-  const isTwice = (one: (typeof objects)[number]) =>
-    objects.some((other) => other !== one && (other.address === one.address || other.name === one.name));
-  const strangers = objects.filter((one) => !isRow(one.address) || isTwice(one)).map(({ name, address }) => `${name} ${address}`);
-  if (strangers.length > 0) throw new ProblemError(problem('recover.unknown-nodes', { nodes: strangers }));
-  // a row that Kubernetes does not know has left since, or never joined
+  const isInSpec = (address: string) => spec.nodes.some((row) => nodeAddressOf(row) === address);
+  // Node objects are written by kubelets, so none may claim the address or name of another node
+  const isDuplicate = (node: (typeof objects)[number]) =>
+    objects.some((other) => other !== node && (other.address === node.address || other.name === node.name));
+  const unknownNodes = objects
+    .filter((node) => !isInSpec(node.address) || isDuplicate(node))
+    .map(({ name, address }) => `${name} ${address}`);
+  if (unknownNodes.length > 0) throw new ProblemError(problem('recover.unknown-nodes', { nodes: unknownNodes }));
+  // a spec entry without a Node object was removed since, or never joined
   const rows = spec.nodes.filter((row) => nodeObjectOf(row, observed) !== undefined);
-  const own = { ...spec, nodes: rows };
+  const memberSpec = { ...spec, nodes: rows };
   const nodes = rows.map((row) => {
     const name = nodeObjectOf(row, observed)?.name ?? facts.get(row.name)?.hostname ?? row.name;
-    return identity(own, row, name, true, observed);
+    return identity(memberSpec, row, name, true, observed);
   });
   const founder = nodes.find(({ master }) => master)?.name ?? '';
   const seen = seenIn(observed);
-  return { schema: recordSchema, stage: 'standing', founder, nodes, spec: own, left: [], ...(seen && { seen }) };
+  return { schema: recordSchema, stage: 'standing', founder, nodes, spec: memberSpec, left: [], ...(seen && { seen }) };
 }
 
-/** A recovered record with what only the masters' record knows, such as a change that was not finished. */
-function withHistory(seen: ClusterRecord, replicas: readonly ReadReplica[]): ClusterRecord {
-  const held = newestIn(replicas)?.record();
-  if (held === undefined) return seen;
-  const same = ({ name, nodeAddress }: NodeIdentity) =>
-    held.nodes.find((one) => one.name === name && one.nodeAddress === nodeAddress && one.joined);
-  const founder = identityOf(seen, held.founder) ? held.founder : seen.founder;
+/** Adds what only the masters' replica of the record knows, such as an unfinished change. */
+function withHistory(observedRecord: ClusterRecord, replicas: readonly ReadReplica[]): ClusterRecord {
+  const replicated = newestIn(replicas)?.record();
+  if (replicated === undefined) return observedRecord;
+  const findRecorded = ({ name, nodeAddress }: NodeIdentity) =>
+    replicated.nodes.find((node) => node.name === name && node.nodeAddress === nodeAddress && node.joined);
+  const founder = identityOf(observedRecord, replicated.founder) ? replicated.founder : observedRecord.founder;
   const record = {
-    ...held,
+    ...replicated,
     founder,
-    spec: seen.spec,
-    seen: seen.seen,
-    nodes: inRecordedOrder(seen.nodes, held).map((node) => same(node) ?? node),
+    spec: observedRecord.spec,
+    seen: observedRecord.seen,
+    nodes: inRecordedOrder(observedRecord.nodes, replicated).map((node) => findRecorded(node) ?? node),
   };
-  const others = unknownGenerations(record, replicas);
-  const earlier = [...others, ...(held.generations ?? [])];
-  return others.length > 0 || differ(held, record)
+  const unknown = unknownGenerations(record, replicas);
+  const earlier = [...unknown, ...(replicated.generations ?? [])];
+  return unknown.length > 0 || differ(replicated, record)
     ? nextGeneration(record, earlier, { run: newRunId(), by: currentUser() })
     : record;
 }
 
-/** The rows with the names of their nodes. */
-const renamed = (typed: ClusterSpec, applied: ClusterSpec): ClusterSpec => ({
-  ...typed,
-  nodes: typed.nodes.map((row) => ({
+/** Renames the spec's nodes to their names in the applied spec, matched by address. */
+const withAppliedNames = (enteredSpec: ClusterSpec, applied: ClusterSpec): ClusterSpec => ({
+  ...enteredSpec,
+  nodes: enteredSpec.nodes.map((row) => ({
     ...row,
-    name: applied.nodes.find((one) => nodeAddressOf(one) === nodeAddressOf(row))?.name ?? row.name,
+    name: applied.nodes.find((node) => nodeAddressOf(node) === nodeAddressOf(row))?.name ?? row.name,
   })),
 });
 
-/** A row with the name of another node would lead to its host. @throws {ProblemError} `recover.other-spec` */
-function refuseMisnamed(applied: ClusterSpec, given: ClusterSpec): void {
-  const differences = given.nodes.flatMap((row) => {
-    const own = applied.nodes.find((one) => nodeAddressOf(one) === nodeAddressOf(row));
-    return own === undefined || own.name === row.name ? [] : [`nodes.name ${nodeAddressOf(row)}: ${own.name} != ${row.name}`];
+/** An entry with another node's name would connect to the wrong host. @throws {ProblemError} `recover.other-spec` */
+function refuseMisnamed(applied: ClusterSpec, operatorSpec: ClusterSpec): void {
+  const differences = operatorSpec.nodes.flatMap((row) => {
+    const appliedNode = applied.nodes.find((node) => nodeAddressOf(node) === nodeAddressOf(row));
+    return appliedNode === undefined || appliedNode.name === row.name
+      ? []
+      : [`nodes.name ${nodeAddressOf(row)}: ${appliedNode.name} != ${row.name}`];
   });
   if (differences.length > 0) throw new ProblemError(problem('recover.other-spec', { differences }));
 }
 
-/** @throws {ProblemError} `recover.other-spec` where the cluster's own configuration says something else than the spec */
-async function refuseOther(site: Site, { nodes }: Fleet, signal: AbortSignal): Promise<void> {
+/** @throws {ProblemError} `recover.other-spec` if the kubeadm configuration in the cluster differs from the spec */
+async function refuseConfigMismatch(site: Site, { nodes }: Fleet, signal: AbortSignal): Promise<void> {
   const [answer] =
     (await nodes.get(site.first.name)?.ask([run(10, quickKubectl(site.first.layout, ...uploadedQuery))], signal)) ?? [];
-  const other = otherThanUploaded(site, site.first, answer?.output ?? '') ?? [];
-  if (other.length > 0) throw new ProblemError(problem('recover.other-spec', { differences: other }));
+  const differences = otherThanUploaded(site, site.first, answer?.output ?? '') ?? [];
+  if (differences.length > 0) throw new ProblemError(problem('recover.other-spec', { differences }));
 }
 
 /** Whether a spec has the same nodes and settings as the one that was applied. */
-const isSame = (applied: ClusterSpec, given: ClusterSpec): boolean => {
+const matchesApplied = (applied: ClusterSpec, operatorSpec: ClusterSpec): boolean => {
   const names = applied.nodes.map(({ name }) => name);
-  return names.every((name) => given.nodes.some((row) => row.name === name)) && differencesOf(applied, given, names).length === 0;
+  return (
+    names.every((name) => operatorSpec.nodes.some((row) => row.name === name)) &&
+    differencesOf(applied, operatorSpec, names).length === 0
+  );
 };
 
-/** The text of a spec, with only what differs from the defaults. */
+/** Formats a spec as YAML, omitting default values. */
 export function textOf(spec: ClusterSpec): string {
-  const made = specOf(draftOf(spec));
-  if ('problems' in made) throw new Error('a spec that was applied is valid');
-  return made.text;
+  const result = specOf(draftOf(spec));
+  if ('problems' in result) throw new Error('a spec that was applied is valid');
+  return result.text;
 }
 
-/** What cannot be read from the masters. */
-function lacking(certificates: Readonly<Record<string, string>>, secrets: Readonly<Record<string, string>>): Problem[] {
+/** Warns if the etcd CA's key could not be recovered, with the earliest expiry of an etcd certificate. */
+function missingKeyWarnings(
+  certificates: Readonly<Record<string, string>>,
+  secrets: Readonly<Record<string, string>>,
+): Problem[] {
   if (secrets[pkiNames.etcdAuthority.key] !== undefined) return [];
-  const ends = Object.entries(certificates).flatMap(([name, pem]) =>
+  const expiryDates = Object.entries(certificates).flatMap(([name, pem]) =>
     /^pki\.etcd\..+\.crt$/.test(name) ? [describe(pem).notAfter.toISOString()] : [],
   );
-  return [problem('recover.no-etcd-key', { until: ends.sort()[0] ?? '' })];
+  return [problem('recover.no-etcd-key', { until: expiryDates.sort()[0] ?? '' })];
 }

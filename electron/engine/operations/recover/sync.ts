@@ -34,7 +34,7 @@ import { textOf } from './recover.ts';
 
 export interface SyncOptions {
   readonly workspace: Workspace;
-  /** How the operator reaches the hosts today. */
+  /** The current spec, for its SSH settings. */
   readonly spec: ClusterSpec;
   readonly reach: ConnectOptions;
   /** `user@machine`. */
@@ -42,47 +42,51 @@ export interface SyncOptions {
 }
 
 /**
- * Brings a copy of a workspace up to date with what other copies have done to its cluster: the record, the spec, and the masters'
- * certificates and keys. Hosts are not changed. The record is written last, so that an interrupted call is just repeated. The caller holds
- * the workspace's lease.
+ * Updates a copy of a workspace with what other copies have done to its cluster: the record, the spec, and the masters'
+ * certificates and keys. Hosts are not changed. The record is written last, so an interrupted sync can simply be repeated. The
+ * caller holds the workspace's lease.
  * @throws {ProblemError} `recover.*`, `cluster.foreign`, `cluster.record-unreadable`, `ssh.*`, `root.*`, `pki.*`
  */
-export async function syncWorkspace({ workspace, spec: today, reach, who }: SyncOptions, signal: AbortSignal): Promise<Synced> {
+export async function syncWorkspace(
+  { workspace, spec: currentSpec, reach, who }: SyncOptions,
+  signal: AbortSignal,
+): Promise<Synced> {
   const { uid } = workspace.cluster;
-  const withHosts = <T>(spec: ClusterSpec, work: (fleet: Fleet, look: Observation) => Promise<T>): Promise<T> =>
+  const withHosts = <T>(spec: ClusterSpec, work: (fleet: Fleet, observation: Observation) => Promise<T>): Promise<T> =>
     withFleet(spec, reach, signal, async (fleet) => {
-      if (!mastersOf(spec).some((name) => fleet.nodes.has(name))) throwAll(fleet.unreachable);
+      if (!masterNames(spec).some((name) => fleet.nodes.has(name))) throwAll(fleet.unreachable);
       return work(fleet, await observeCluster(spec, fleet, signal));
     });
 
-  const known = await reachableSpec(workspace, today);
-  const { own, replicas, observed } = await withHosts(known, async (fleet, look) => ({
-    own: await recordOf(workspace, look),
-    replicas: await readReplicas(uid, mastersOf(known), fleet, signal),
-    observed: look.observed,
+  const knownSpec = await reachableSpec(workspace, currentSpec);
+  const { localRecord, replicas, observed } = await withHosts(knownSpec, async (fleet, observation) => ({
+    localRecord: await recordOf(workspace, observation),
+    replicas: await readReplicas(uid, masterNames(knownSpec), fleet, signal),
+    observed: observation.observed,
   }));
-  if (replicas.length === 0) throw new ProblemError(problem('recover.no-cluster', { hosts: mastersOf(known) }));
-  if (own && staleness(own, replicas, observed).length === 0) return summaryOf(own, own, false);
+  if (replicas.length === 0) throw new ProblemError(problem('recover.no-cluster', { hosts: masterNames(knownSpec) }));
+  if (localRecord && staleness(localRecord, replicas, observed).length === 0)
+    return summarizeSync(localRecord, localRecord, false);
 
-  const base = newestRecord(own, replicas);
+  const base = newestRecord(localRecord, replicas);
   const applied = appliedElsewhere(base, replicas, observed);
-  // without any spec on the masters, only the operator's rows can say how to reach the nodes that the record lacks
+  // without a spec on the masters, only the operator's spec says how to reach nodes that are missing from the record
   const isDerived = applied !== undefined || isUnvouched(base, replicas);
-  const also = isDerived && applied === undefined ? today.nodes.map(({ name }) => name) : [];
-  const spec = withOwnAccess(applied ?? base.spec, today, also);
-  return withHosts(spec, async (fleet, look) => {
+  const extraHosts = isDerived && applied === undefined ? currentSpec.nodes.map(({ name }) => name) : [];
+  const spec = withOwnAccess(applied ?? base.spec, currentSpec, extraHosts);
+  return withHosts(spec, async (fleet, observation) => {
     const run = await workspace.newRun();
-    const merged = isDerived ? withLiveNodes(uid, base, spec, look) : { ...base, spec };
-    const others = unknownGenerations(merged, replicas);
+    const merged = isDerived ? withLiveNodes(uid, base, spec, observation) : { ...base, spec };
+    const unknown = unknownGenerations(merged, replicas);
     const record =
-      isDerived || others.length > 0
-        ? nextGeneration(merged, [...others, ...(base.generations ?? [])], { run, by: who })
+      isDerived || unknown.length > 0
+        ? nextGeneration(merged, [...unknown, ...(base.generations ?? [])], { run, by: who })
         : merged;
-    const summary = summaryOf(own, record, true);
-    await takeMaterial(workspace, record, summary.removed, fleet, look, signal);
+    const summary = summarizeSync(localRecord, record, true);
+    await importMasterPki(workspace, record, summary.removed, fleet, observation, signal);
     const deployed = await latestDeployRequest(workspace);
     const { bundle = '', accepted = [] } = (await workspace.readDraft()) ?? deployed ?? {};
-    await saveApplied(workspace, textOf(withJoining(record, today)), { bundle, accepted });
+    await saveApplied(workspace, textOf(withJoining(record, currentSpec)), { bundle, accepted });
     await handOverKubeconfig(workspace, record.spec);
     await saveFormerRecord(workspace, run);
     await markSynced(workspace, run);
@@ -91,43 +95,46 @@ export async function syncWorkspace({ workspace, spec: today, reach, who }: Sync
   });
 }
 
-const mastersOf = ({ nodes }: ClusterSpec): string[] =>
+const masterNames = ({ nodes }: ClusterSpec): string[] =>
   nodes.filter(({ roles }) => roles.includes('master')).map(({ name }) => name);
 
-/** The record's spec, and rows for the nodes whose join was begun: the next apply finishes it, and must not miss them. */
-function withJoining({ spec, nodes }: ClusterRecord, today: ClusterSpec): ClusterSpec {
+/** The record's spec plus the nodes whose join has begun, so that the next apply finishes it. */
+function withJoining({ spec, nodes }: ClusterRecord, currentSpec: ClusterSpec): ClusterSpec {
   const rows = nodes
     .filter(({ name }) => !spec.nodes.some((row) => row.name === name))
     .map(({ name, nodeAddress, master }) => {
-      const own = today.nodes.find((row) => row.name === name && nodeAddressOf(row) === nodeAddress);
-      return own ?? nodeSpec.parse({ name, address: nodeAddress, roles: [master ? 'master' : 'worker'] });
+      const currentRow = currentSpec.nodes.find((row) => row.name === name && nodeAddressOf(row) === nodeAddress);
+      return currentRow ?? nodeSpec.parse({ name, address: nodeAddress, roles: [master ? 'master' : 'worker'] });
     });
   return { ...spec, nodes: [...spec.nodes, ...rows] };
 }
 
-/** The masters' newest record, unless the workspace's own was made from it. @throws {ProblemError} if there is none that can be read */
-function newestRecord(own: ClusterRecord | undefined, replicas: readonly ReadReplica[]): ClusterRecord {
+/** The masters' newest record, unless the local one descends from it. @throws {ProblemError} if none is readable */
+function newestRecord(localRecord: ClusterRecord | undefined, replicas: readonly ReadReplica[]): ClusterRecord {
   const newest = newestIn(replicas);
   const isReadable = newest !== undefined || replicas.every(({ generation }) => generation === undefined);
-  if (own && isReadable && (newest === undefined || unknownGenerations(own, [newest]).length === 0)) return own;
-  const held = newest?.record();
-  if (held !== undefined) return held;
+  if (localRecord && isReadable && (newest === undefined || unknownGenerations(localRecord, [newest]).length === 0))
+    return localRecord;
+  const replicated = newest?.record();
+  if (replicated !== undefined) return replicated;
   const host = (newest ?? replicas.find(({ generation }) => generation === 'unreadable'))?.host;
   throw new ProblemError(
     host === undefined ? problem('cluster.no-record', {}) : problem('cluster.record-unreadable', {}, { host }),
   );
 }
 
-/**
- * A spec from the masters, with the operator's own logins. A row keeps the operator's address unless it names another host now.
- */
-function withOwnAccess(held: ClusterSpec, today: ClusterSpec, also: readonly string[]): ClusterSpec {
+/** A spec from the masters with the operator's SSH settings. A node keeps the operator's address unless it has moved hosts. */
+function withOwnAccess(replicated: ClusterSpec, currentSpec: ClusterSpec, extraHosts: readonly string[]): ClusterSpec {
   const isMoved = (row: ClusterSpec['nodes'][number]) =>
-    held.nodes.some((one) => one.name === row.name && nodeAddressOf(one) !== nodeAddressOf(row));
-  return withAccessOf(withoutLogins(held, today), { ...today, nodes: today.nodes.filter((row) => !isMoved(row)) }, also);
+    replicated.nodes.some((node) => node.name === row.name && nodeAddressOf(node) !== nodeAddressOf(row));
+  return withAccessOf(
+    withoutLogins(replicated, currentSpec),
+    { ...currentSpec, nodes: currentSpec.nodes.filter((row) => !isMoved(row)) },
+    extraHosts,
+  );
 }
 
-/** The record after a change by an earlier release, which kept none on the masters: its nodes are the rows that Kubernetes knows. */
+/** Rebuilds the record after a change by an older release, which stored none on the masters: its nodes come from Kubernetes. */
 function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { observed }: Observation): ClusterRecord {
   if (answeringMasters(observed).length === 0)
     throw new ProblemError(problem('recover.not-standing', { state: stateOf(uid, base, observed).kind }));
@@ -135,7 +142,7 @@ function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { ob
     const recorded = identityOf(base, row.name);
     if (recorded?.nodeAddress === nodeAddressOf(row)) return [recorded];
     const name = nodeObjectOf(row, observed)?.name;
-    // a worker that has joined with a token has no mark, and stays its owner's
+    // a worker that joined with a token has no cluster marker and is not managed by Barque
     const isOurs = observed.hosts.some(({ host, mark }) => host === row.name && mark === uid);
     return name !== undefined && isOurs ? [identity(spec, row, name, true, observed)] : [];
   });
@@ -146,8 +153,8 @@ function withLiveNodes(uid: string, base: ClusterRecord, spec: ClusterSpec, { ob
 
 const authorities = [pkiNames.kubernetesAuthority, pkiNames.etcdAuthority, pkiNames.frontProxyAuthority, pkiNames.serviceAccount];
 
-/** Stores the certificates and keys that the masters have now. @throws {ProblemError} `cluster.foreign` if their CAs are others */
-async function takeMaterial(
+/** Stores the masters' current certificates and keys. @throws {ProblemError} `cluster.foreign` if their CAs differ */
+async function importMasterPki(
   workspace: Workspace,
   record: ClusterRecord,
   removed: readonly string[],
@@ -155,43 +162,45 @@ async function takeMaterial(
   { facts }: Observation,
   signal: AbortSignal,
 ): Promise<void> {
-  const ours = new Map([...facts].filter(([, { cluster }]) => cluster === workspace.cluster.uid));
+  const memberFacts = new Map([...facts].filter(([, { cluster }]) => cluster === workspace.cluster.uid));
   const spec = { ...record.spec, nodes: record.spec.nodes.filter(({ name }) => identityOf(record, name)) };
-  if (!mastersIn(record).some((name) => ours.has(name)))
+  if (!mastersIn(record).some((name) => memberFacts.has(name)))
     throw new ProblemError(problem('recover.no-cluster', { hosts: mastersIn(record) }));
-  const site = siteOf(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : ours, noBundle.manifest, { record });
-  const found = await readMaterial(site, fleet, signal);
-  const before = await savedMaterial(workspace);
-  const others = authorities
+  const site = siteOf(spec, workspace.cluster.uid, record.stage === 'preparing' ? facts : memberFacts, noBundle.manifest, {
+    record,
+  });
+  const masterPki = await readMaterial(site, fleet, signal);
+  const storedPki = await savedMaterial(workspace);
+  const mismatched = authorities
     .map(({ certificate }) => certificate)
-    .filter((name) => [before?.certificates[name], found.certificates[name]].every((pem) => pem !== undefined))
-    .filter((name) => before?.certificates[name]?.trim() !== found.certificates[name]?.trim());
-  if (others.length > 0) throw new ProblemError(problem('cluster.foreign', { said: others }));
-  const secrets = { ...before?.secrets, ...found.secrets };
-  const certificates = { ...before?.certificates, ...found.certificates };
+    .filter((name) => [storedPki?.certificates[name], masterPki.certificates[name]].every((pem) => pem !== undefined))
+    .filter((name) => storedPki?.certificates[name]?.trim() !== masterPki.certificates[name]?.trim());
+  if (mismatched.length > 0) throw new ProblemError(problem('cluster.foreign', { said: mismatched }));
+  const secrets = { ...storedPki?.secrets, ...masterPki.secrets };
+  const certificates = { ...storedPki?.certificates, ...masterPki.certificates };
   savedAuthorities((names) => ({ certificate: certificates[names.certificate], key: secrets[names.key] }), new Date());
-  // the certificates that an unfinished renewal has made are replaced here, so it must make new ones
+  // this overwrites the certificates of an unfinished renewal, so it must issue new ones
   const renewal = await readRenewal(workspace.dir);
   if (renewal) await saveRenewal(workspace.dir, { ...renewal, made: false });
   await forgetNodes(workspace, removed);
-  await saveMaterial(workspace, found, await savedMaterial(workspace));
+  await saveMaterial(workspace, masterPki, await savedMaterial(workspace));
 }
 
 /** What has changed from one record to the next. A node that was replaced counts as removed and added. */
-function summaryOf(was: ClusterRecord | undefined, now: ClusterRecord, changed: boolean): Synced {
-  const onlyIn = (one: ClusterRecord | undefined, other: ClusterRecord | undefined): string[] =>
-    (one?.nodes ?? [])
+function summarizeSync(previous: ClusterRecord | undefined, next: ClusterRecord, changed: boolean): Synced {
+  const onlyIn = (record: ClusterRecord | undefined, other: ClusterRecord | undefined): string[] =>
+    (record?.nodes ?? [])
       .filter(({ name, nodeAddress, machineId }) => {
-        const same = identityOf(other, name);
-        return same?.nodeAddress !== nodeAddress || same.machineId !== machineId;
+        const counterpart = identityOf(other, name);
+        return counterpart?.nodeAddress !== nodeAddress || counterpart.machineId !== machineId;
       })
       .map(({ name }) => name);
   return {
     changed,
-    generation: generationOf(now)?.number ?? 0,
-    added: onlyIn(now, was),
-    removed: onlyIn(was, now),
-    settings: was ? settingsChanged(was.spec, now.spec) : [],
-    unfinished: (now.attempted ?? []).length > 0 || now.nodes.some(({ joined }) => !joined),
+    generation: generationOf(next)?.number ?? 0,
+    added: onlyIn(next, previous),
+    removed: onlyIn(previous, next),
+    settings: previous ? settingsChanged(previous.spec, next.spec) : [],
+    unfinished: (next.attempted ?? []).length > 0 || next.nodes.some(({ joined }) => !joined),
   };
 }

@@ -18,18 +18,18 @@ import { fingerprint, forgetHostKey, type HostKeys } from '../../ssh/host-keys.t
 import { readRecord } from '../../workspace/record.ts';
 import { specIn } from '../../workspace/spec-text.ts';
 import { refuseOtherVersion } from '../apply/other-version.ts';
-import { firstAsked } from '../first-asked.ts';
+import { firstAsked } from '../existing-cluster.ts';
 import type { PrepareContext, Prepare } from '../prepared-run.ts';
 import { prepareWithPlanner } from '../cluster-operation.ts';
 
 type Successor = NonNullable<LeaveRequest['successor']>;
 
-/** The apply after a replacement, as it will be once the lost nodes have left. */
-interface Joining extends Successor {
+/** The inputs of the apply that follows the removal of the lost nodes. */
+interface PendingJoin extends Successor {
   readonly wanted: ClusterSpec;
-  /** Without the lost nodes. */
+  /** The record without the lost nodes. */
   readonly record: ClusterRecord;
-  /** The rows that have the address of a lost host. */
+  /** The joining nodes that have the address of a lost host. */
   readonly inPlace: readonly NodeSpec[];
 }
 
@@ -39,31 +39,33 @@ export const prepareRemoval: Prepare<LeaveRequest> = async (request, context, si
 };
 
 /**
- * Connects to the hosts that replace lost ones and checks them, while the lost ones can still come back.
- * @throws {ProblemError} what would refuse their join, and `leave.successor-unfit`
+ * Runs preflight on the replacement hosts before the lost nodes are removed, while those could still come back.
+ * @throws {ProblemError} whatever would block their join, and `leave.successor-unfit`
  */
 async function checkSuccessor({ nodes, successor }: LeaveRequest, context: PrepareContext, signal: AbortSignal): Promise<void> {
   const { workspace, reach } = context;
-  const before = await readRecord(workspace.dir);
-  const lost = before?.spec.nodes.filter(({ name }) => nodes.includes(name)) ?? [];
+  const storedRecord = await readRecord(workspace.dir);
+  const lost = storedRecord?.spec.nodes.filter(({ name }) => nodes.includes(name)) ?? [];
   // the planner refuses names that it does not know
-  if (successor === undefined || before?.stage !== 'standing' || lost.length < nodes.length) return;
-  const record = without(before, nodes);
+  if (successor === undefined || storedRecord?.stage !== 'standing' || lost.length < nodes.length) return;
+  const record = without(storedRecord, nodes);
   if (!record.nodes.some(({ master }) => master)) return;
-  const wanted = withFrozenDefaults(successor.spec === undefined ? context.spec : specIn(successor.spec), before);
-  const lostIds = lost.map((row) => hostIdOf(before.spec, row));
-  const inPlace = wanted.nodes.filter(
-    (row) => joiningIn(wanted, record).includes(row.name) && lostIds.includes(hostIdOf(wanted, row)),
+  const desiredSpec = withFrozenDefaults(successor.spec === undefined ? context.spec : specIn(successor.spec), storedRecord);
+  const lostIds = lost.map((row) => knownHostId(storedRecord.spec, row));
+  const inPlace = desiredSpec.nodes.filter(
+    (row) => joiningIn(desiredSpec, record).includes(row.name) && lostIds.includes(knownHostId(desiredSpec, row)),
   );
-  const hostKeys = askingAgain(
+  const hostKeys = allowNewHostKeys(
     reach.hostKeys,
     workspace.knownHosts,
-    inPlace.map((row) => hostIdOf(wanted, row)),
+    inPlace.map((row) => knownHostId(desiredSpec, row)),
   );
   const bundle = await openBundle(successor.bundle, signal);
   try {
-    const joining = { ...successor, wanted, record, inPlace };
-    await withFleet(wanted, { ...reach, hostKeys }, signal, (fleet) => check(joining, bundle, fleet, context, signal));
+    const joining = { ...successor, wanted: desiredSpec, record, inPlace };
+    await withFleet(desiredSpec, { ...reach, hostKeys }, signal, (fleet) =>
+      preflightSuccessors(joining, bundle, fleet, context, signal),
+    );
   } catch (error) {
     if (!(error instanceof ProblemError)) throw error;
     throwAll([...error.problems, problem('leave.successor-unfit', { nodes })]);
@@ -72,26 +74,26 @@ async function checkSuccessor({ nodes, successor }: LeaveRequest, context: Prepa
   }
 }
 
-/** Those refusals of an apply that the removal of the lost nodes does not end. */
-const lasting: readonly string[] = ['spec.cannot-change', 'cluster.row-removed', 'cluster.left-before'];
+/** The refusals of an apply that remain after the lost nodes are removed. */
+const persistentRefusals: readonly string[] = ['spec.cannot-change', 'cluster.row-removed', 'cluster.left-before'];
 
-async function check(
-  { wanted, record, inPlace, accepted, allowUnsigned = false }: Joining,
+async function preflightSuccessors(
+  { wanted, record, inPlace, accepted, allowUnsigned = false }: PendingJoin,
   bundle: Bundle,
-  reached: Fleet,
+  connected: Fleet,
   { workspace, who, stage }: PrepareContext,
   signal: AbortSignal,
 ): Promise<void> {
   const { uid, practice = false } = workspace.cluster;
   const joining = joiningIn(wanted, record);
   stage('survey');
-  const [{ facts, observed }, fleet] = await withoutFaulty(reached, workersOf(wanted), (hosts) =>
+  const [{ facts, observed }, fleet] = await withoutFaulty(connected, workersOf(wanted), (hosts) =>
     observeForPreflight(wanted, hosts, signal),
   );
   const isOldHost = observed.hosts.some(
-    ({ host, mark, signs }) => mark === uid && signs.length > 0 && inPlace.some(({ name }) => name === host),
+    ({ host, mark: marker, signs: traces }) => marker === uid && traces.length > 0 && inPlace.some(({ name }) => name === host),
   );
-  // the removal refuses both, and says why
+  // the removal's planner refuses both cases with a better message
   if (isOldHost || !record.nodes.some(({ name, master }) => master && facts.has(name))) return;
   throwAll(fleet.unreachable.filter(({ host = '' }) => joining.includes(host)));
 
@@ -99,22 +101,22 @@ async function check(
   const { scope, refused } = changesBetween({ spec: wanted, record, state: { kind: 'standing' }, observed });
   const site = siteOf(wanted, uid, facts, bundle.manifest, { record, scope, first: firstAsked(observed, record) });
   await refuseOtherVersion({ ...site, spec: record.spec }, fleet, signal);
-  throwAll(refused.filter(({ code }) => lasting.includes(code)));
+  throwAll(refused.filter(({ code }) => persistentRefusals.includes(code)));
   const findings = [
     ...(await signatureFindings(bundle, practice)),
-    ...runChecks(site).filter((one) => one.check === 'bundle' || joining.includes(one.problem.host ?? '')),
+    ...runChecks(site).filter((finding) => finding.check === 'bundle' || joining.includes(finding.problem.host ?? '')),
   ];
   const allowed = acceptedFor(bundle.digest, [...accepted, ...(allowUnsigned ? unsignedAllowed(who, bundle.digest) : [])]);
   throwAll(unacceptedBlockers(findings, allowed).map((blocker) => blocker.problem));
 }
 
-function hostIdOf(spec: ClusterSpec, row: NodeSpec): string {
+function knownHostId(spec: ClusterSpec, row: NodeSpec): string {
   const { address, port } = resolveNode(spec, row);
   return `[${address}]:${port}`;
 }
 
-/** A new system at the address of a lost host has another key. That is asked about as on a first contact; a revoked one stays refused. */
-const askingAgain = (keys: HostKeys, file: string, hostIds: readonly string[]): HostKeys => ({
+/** A reinstalled host has a new host key, so prompt as on first contact. A revoked key stays refused. */
+const allowNewHostKeys = (keys: HostKeys, file: string, hostIds: readonly string[]): HostKeys => ({
   ...keys,
   check: (hostId, type, key) => {
     const verdict = keys.check(hostId, type, key);

@@ -9,35 +9,35 @@ import { kubeconfig } from '../../secrets/pki/kubeconfig.ts';
 import { issue } from '../../secrets/pki/leaf.ts';
 
 /**
- * Creates these certificates again, signed by the cluster's CAs, which do not change. `clock` is the operator's clock. Store the
- * result before any part of it leaves this machine.
+ * Reissues these leaf certificates, signed by the cluster's existing CAs. `now` is the time on the operator's machine. Save the
+ * result before any of it is sent to a host.
  * @throws {ProblemError} `pki.authority-*`, `certificates.none`
  */
 export async function withNewLeaves(
-  kept: ClusterPki,
+  storedPki: ClusterPki,
   spec: ClusterSpec,
   leaves: readonly Leaf[],
-  clock: Date,
+  now: Date,
   signal: AbortSignal,
 ): Promise<ClusterPki> {
   const authorities = savedAuthorities(
-    (names) => ({ certificate: kept.certificates[names.certificate], key: kept.secrets[names.key] }),
-    clock,
+    (names) => ({ certificate: storedPki.certificates[names.certificate], key: storedPki.secrets[names.key] }),
+    now,
   );
   if (!authorities) throw new ProblemError(problem('certificates.none', { path: spec.name }));
-  const result: ClusterPki = { certificates: { ...kept.certificates }, secrets: { ...kept.secrets } };
+  const result: ClusterPki = { certificates: { ...storedPki.certificates }, secrets: { ...storedPki.secrets } };
   const distinct = new Map(leaves.map((leaf) => [leaf.names.certificate, leaf]));
   await Promise.all(
     [...distinct.values()].map(async ({ names, signer, identity, on }) => {
       signal.throwIfAborted();
       const { algorithm, validity } = spec.certificates;
-      const made = await issue(signerIn(authorities, signer), { ...identity, ...lasting(validity.leaves) }, clock, algorithm);
-      result.certificates[names.certificate] = made.certificate;
-      result.secrets[names.key] = made.key;
+      const issued = await issue(signerIn(authorities, signer), { ...identity, ...lasting(validity.leaves) }, now, algorithm);
+      result.certificates[names.certificate] = issued.certificate;
+      result.secrets[names.key] = issued.key;
       if (names.kubeconfig === undefined) return;
       const server = outsideUrl(spec);
-      const towards = { cluster: spec.name, server, ...trustOf({ on }, kept.certificates) };
-      result.secrets[names.kubeconfig] = kubeconfig({ ...towards, user: identity.commonName, ...made });
+      const target = { cluster: spec.name, server, ...trustOf({ on }, storedPki.certificates) };
+      result.secrets[names.kubeconfig] = kubeconfig({ ...target, user: identity.commonName, ...issued });
     }),
   );
   return result;

@@ -21,59 +21,60 @@ import { withNewLeaves } from './new-leaves.ts';
 import { dropRenewal, saveRenewal, readRenewal } from '../../workspace/renewal-record.ts';
 
 /**
- * Renews certificates: creates them here, signed by the cluster's existing CAs, and installs them on one master after the other,
- * while the endpoint stays available. An interrupted renewal is continued, whatever the new request says: its certificates exist
- * already, and the hosts show which are installed.
+ * Renews certificates: issues them locally, signed by the cluster's existing CAs, and installs them on one master at a time
+ * while the endpoint stays available. An interrupted renewal is resumed, whatever the new request says: its certificates
+ * already exist, and the hosts show which are installed.
  */
 export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
   request,
   { workspace, spec, reach, connect, stage },
   signal,
 ) => {
-  const begun = await readRenewal(workspace.dir);
-  const wanted = begun?.made ? begun : renewalOf(request, spec);
-  const kept = await savedMaterial(workspace);
-  if (!kept) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
+  const unfinished = await readRenewal(workspace.dir);
+  const requested = unfinished?.made ? unfinished : selectRenewal(request, spec);
+  const storedPki = await savedMaterial(workspace);
+  if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
   const reachable = await reachableSpec(workspace, spec);
-  const reached = await connect(reachable);
+  const connected = await connect(reachable);
   stage('survey');
-  // while one master is renewed, the others must keep the majority and the endpoint; workers that are left out keep their certificates
+  // while one master restarts, the others must keep quorum and the endpoint; unreachable workers keep their certificates
   const workers = workersOf(reachable);
-  throwAll(reached.unreachable.filter(({ host = '' }) => !workers.has(host)));
-  const [found, fleet] = await withoutFaulty(reached, workers, async (hosts) => {
+  throwAll(connected.unreachable.filter(({ host = '' }) => !workers.has(host)));
+  const [found, fleet] = await withoutFaulty(connected, workers, async (hosts) => {
     const cluster = await findCluster(workspace, reachable, hosts, signal);
     if ('record' in cluster) refuseRenamed(cluster);
     return cluster;
   });
   // nodes that are left out get no new certificates, so a resumed renewal must not include them
-  const renewal = { groups: wanted.groups, nodes: wanted.nodes.filter((name) => fleet.nodes.has(name)) };
+  const renewal = { groups: requested.groups, nodes: requested.nodes.filter((name) => fleet.nodes.has(name)) };
   const { state } = found;
-  const before = begun?.made ? begun.manner : undefined;
-  // masters with new certificates and kubelets that still have the old ones run nothing
-  const mayRenew = ({ kind }: ClusterState) => mayDo(kind, 'renew') || (kind === 'silent' && before === 'together');
+  // the renewal record's keys: `made` is set once the certificates are issued, `manner` is the strategy
+  const previousStrategy = unfinished?.made ? unfinished.manner : undefined;
+  // halfway through an all-at-once renewal the API is down: the masters have new certificates and the kubelets old ones
+  const mayRenew = ({ kind }: ClusterState) => mayDo(kind, 'renew') || (kind === 'silent' && previousStrategy === 'together');
   if (!('record' in found) || !mayRenew(state)) throw new ProblemError(problem('cluster.no-renewal', { state: state.kind }));
-  refuseEmptied(state);
+  refuseWipedMasters(state);
   const { record, site, stateIn } = found;
   const now = new Date();
   refuseWrongClock([...found.look.facts.values()]);
   const leaves = renewedLeaves(site, renewal);
-  // those that were made with a wrong clock, or long ago, help nobody
+  // certificates that were issued with a wrong clock, or have expired since, must be reissued
   const isValid = ({ names }: (typeof leaves)[number]) => {
-    const pem = kept.certificates[names.certificate];
+    const pem = storedPki.certificates[names.certificate];
     const { notBefore, notAfter } = pem === undefined ? { notBefore: now, notAfter: now } : describe(pem);
     return notBefore <= now && now < notAfter;
   };
-  const isMade = begun?.made === true && leaves.every(isValid);
-  // certificates may have expired since a renewal in turns was begun
-  const manner = before === 'together' ? before : mannerFor(found);
-  // an apply may have to put a master right first, and it would wait for a renewal that was begun
-  if (!begun?.made && manner === 'in-turns' && hasSilentMaster(found))
+  const isIssued = unfinished?.made === true && leaves.every(isValid);
+  // certificates may have expired since a rolling renewal began
+  const strategy = previousStrategy === 'together' ? previousStrategy : chooseStrategy(found);
+  // an apply may have to repair the master first, and an unfinished renewal would block it
+  if (!unfinished?.made && strategy === 'in-turns' && hasUnresponsiveMaster(found))
     throw new ProblemError(problem('cluster.master-silent', {}));
 
   const { health } = await checkCluster(workspace, reachable, fleet, signal, found);
   stage('plan');
-  const pki = isMade ? kept : await withNewLeaves(kept, site.spec, leaves, now, signal);
-  const plan = planRenewal(site, renewal, manner);
+  const pki = isIssued ? storedPki : await withNewLeaves(storedPki, site.spec, leaves, now, signal);
+  const plan = planRenewal(site, renewal, strategy);
   const contextOf = contextsOf({ fleet, bundle: noBundle }, site.cluster, { pki: () => pki });
   stage('compare');
   const diffs = await diffPlan(plan, (host) => contextOf(host, () => undefined, signal));
@@ -90,79 +91,91 @@ export const prepareRenewal: Prepare<RequestOf<'renew'>> = async (
     },
     plan,
     diffs,
-    confirm: (again) => {
-      const now = stateIn(again);
-      if (!mayRenew(now) || (now.kind === 'locked-out' && manner === 'in-turns'))
-        throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: now.kind }));
+    confirm: (latest) => {
+      const currentState = stateIn(latest);
+      if (!mayRenew(currentState) || (currentState.kind === 'locked-out' && strategy === 'in-turns'))
+        throw new ProblemError(problem('cluster.changed-meanwhile', { was: state.kind, is: currentState.kind }));
     },
     finish: () => handOver({ workspace, plan, spec }),
     contextOf,
     bundle: noBundle,
     secrets: reach.secrets,
     accepted: [],
-    warnings: healthWarnings(health, { plan, diffs, site }, { isResumed: isMade, protectsEdits: false }),
+    warnings: healthWarnings(health, { plan, diffs, site }, { isResumed: isIssued, protectsEdits: false }),
   };
-  const outline = { leaves, begun: begun?.made ? begun.begun : undefined, manner, unreached: fleet.unreachable };
+  const outline = {
+    leaves,
+    begun: unfinished?.made ? unfinished.begun : undefined,
+    manner: strategy,
+    unreached: fleet.unreachable,
+  };
   return {
     deployment,
     start: leaves.length > 0 ? 'if-confirmed' : 'never',
     summary: (language) => renewalSummary(outline, language),
     leftOut: fleet.unreachable,
     beforeStart: async () => {
-      if (!isMade) {
-        const started = { begun: new Date().toISOString(), groups: [...renewal.groups], nodes: [...renewal.nodes], manner };
+      if (!isIssued) {
+        const started = {
+          begun: new Date().toISOString(),
+          groups: [...renewal.groups],
+          nodes: [...renewal.nodes],
+          manner: strategy,
+        };
         // recorded first: an apply in between would install the certificates on all masters at once
         await saveRenewal(workspace.dir, { ...started, made: false });
-        await saveMaterial(workspace, pki, kept);
+        await saveMaterial(workspace, pki, storedPki);
         await saveRenewal(workspace.dir, { ...started, made: true });
-      } else if (manner !== begun.manner) await saveRenewal(workspace.dir, { ...begun, manner });
+      } else if (strategy !== unfinished.manner) await saveRenewal(workspace.dir, { ...unfinished, manner: strategy });
     },
     afterSuccess: () => dropRenewal(workspace.dir),
   };
 };
 
-/** Where a certificate of any master has expired, no master can wait until the others are ready: they refuse each other. */
-const mannerFor = ({ state, look }: ExistingCluster): RenewalStrategy =>
-  state.kind === 'locked-out' || look.observed.hosts.some(({ expired = [] }) => expired.length > 0) ? 'together' : 'in-turns';
+/** If any master has an expired certificate, the masters reject each other, so they must all be renewed at once. */
+const chooseStrategy = ({ state, look: observation }: ExistingCluster): RenewalStrategy =>
+  state.kind === 'locked-out' || observation.observed.hosts.some(({ expired = [] }) => expired.length > 0)
+    ? 'together'
+    : 'in-turns';
 
-/** In ms. New certificates are valid from a day before. */
-const worstClock = 23 * 3_600_000;
+/** New certificates are backdated by one day. */
+const maxClockSkewMs = 23 * 3_600_000;
 
 /**
- * Certificates are made by this machine's clock. If it is ahead, good ones seem to have expired, and no host accepts the new ones.
+ * Certificates use the clock of the operator's machine. If it is ahead, valid ones look expired and hosts reject the new ones.
  * @throws {ProblemError} `check.operator-clock`
  */
 export function refuseWrongClock(facts: readonly HostFacts[]): void {
   const skews = facts.map(({ skewMs }) => skewMs).sort((a, b) => a - b);
   const median = skews[Math.floor((skews.length - 1) / 2)] ?? 0;
-  if (Math.abs(median) <= worstClock) return;
-  const params = { seconds: Math.round(median / 1000), limit: worstClock / 1000, hosts: skews.length };
+  if (Math.abs(median) <= maxClockSkewMs) return;
+  const params = { seconds: Math.round(median / 1000), limit: maxClockSkewMs / 1000, hosts: skews.length };
   throw new ProblemError(problem('check.operator-clock', params));
 }
 
-const hasSilentMaster = ({ record: { nodes }, look }: ExistingCluster): boolean =>
-  look.observed.hosts.some(
+const hasUnresponsiveMaster = ({ record: { nodes }, look: observation }: ExistingCluster): boolean =>
+  observation.observed.hosts.some(
     ({ host, api }) => api?.kind === 'silent' && nodes.some(({ name, master, joined }) => name === host && master && joined),
   );
 
-/** A renewal restarts the kubelet, which would not come back under a name that it has no certificate for. @throws {ProblemError} */
+/** A renewal restarts the kubelet, which would fail under a hostname that it has no certificate for. @throws {ProblemError} */
 function refuseRenamed({ site }: ExistingCluster): void {
-  throwAll(identity.run(site).flatMap((found) => (found.problem.code === 'cluster.host-renamed' ? [found.problem] : [])));
+  throwAll(identity.run(site).flatMap((finding) => (finding.problem.code === 'cluster.host-renamed' ? [finding.problem] : [])));
 }
 
 /** @throws {ProblemError} `certificates.unknown-node` */
-function renewalOf({ groups = [...leafGroups], nodes = [] }: RequestOf<'renew'>, spec: ClusterSpec): Renewal {
+function selectRenewal({ groups = [...leafGroups], nodes = [] }: RequestOf<'renew'>, spec: ClusterSpec): Renewal {
   const known = spec.nodes.map((node) => node.name);
-  const strange = nodes.filter((name) => !known.includes(name));
-  if (strange.length > 0) throw new ProblemError(problem('certificates.unknown-node', { nodes: strange, known }));
+  const unknown = nodes.filter((name) => !known.includes(name));
+  if (unknown.length > 0) throw new ProblemError(problem('certificates.unknown-node', { nodes: unknown, known }));
   return { groups, nodes: nodes.length === 0 ? known : nodes };
 }
 
 /**
- * A master that has lost its data gets no certificates, because it no longer belongs to the cluster. @throws {ProblemError}
- * `cluster.emptied`
+ * A master that has lost its data gets no certificates, because it no longer belongs to the cluster.
+ * @throws {ProblemError} `cluster.emptied`
  */
-function refuseEmptied(state: ClusterState): void {
-  const emptied = state.kind === 'degraded' ? state.away.filter(({ how }) => how === 'emptied') : [];
-  throwAll(emptied.map(({ host }) => problem('cluster.emptied', {}, { host })));
+function refuseWipedMasters(state: ClusterState): void {
+  const wiped = state.kind === 'degraded' ? state.away.filter(({ how }) => how === 'emptied') : [];
+  throwAll(wiped.map(({ host }) => problem('cluster.emptied', {}, { host })));
 }

@@ -31,7 +31,7 @@ beforeAll(async () => {
   pki = await withNewLeaves(await ensurePki(undefined, wanted, now), spec, leaves, now, signal);
 });
 
-const newTextOf = ({ names, on }: Leaf): [path: string, text: string][] => {
+const renewedFiles = ({ names, on }: Leaf): [path: string, text: string][] => {
   if (on === undefined) return [];
   const [certificate = '', key = ''] = [pki.certificates[names.certificate], pki.secrets[names.key]];
   switch (on.lies.as) {
@@ -48,57 +48,57 @@ const newTextOf = ({ names, on }: Leaf): [path: string, text: string][] => {
 };
 const pods = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 const files = { 'kube-apiserver': '/etc/kubernetes/pki/apiserver.crt' } as const;
-const readBy = (component: string): string =>
+const credentialFileOf = (component: string): string =>
   component === 'kube-apiserver' ? files[component] : `/etc/kubernetes/${component.replace('kube-', '')}.conf`;
 
-/** Three masters in memory after a deployment. They record what happens to them. */
+/** Three deployed in-memory masters that record their restarts. */
 class Masters {
   readonly nodes = new Map<string, MemoryNode>();
-  readonly happened: string[] = [];
+  readonly restarts: string[] = [];
   /** The leader of etcd, and the master that holds the VIP. */
-  leads = 'm1';
-  holds = 'm1';
-  /** The number of the round trip at which the operator's machine fails; all later ones fail too. */
-  dies = Infinity;
-  #trips = 0;
+  leader = 'm1';
+  vipHolder = 'm1';
+  /** The round trip at which the operator's machine crashes; all later ones fail too. */
+  crashAt = Infinity;
+  #roundTrips = 0;
   readonly #containers = new Map<string, string>();
 
   constructor() {
-    for (const { name } of site.nodes) this.nodes.set(name, this.#master(name));
+    for (const { name } of site.nodes) this.nodes.set(name, this.#createMaster(name));
   }
 
   revive(): void {
-    this.dies = Infinity;
+    this.crashAt = Infinity;
   }
 
-  #master(name: string): MemoryNode {
+  #createMaster(name: string): MemoryNode {
     const node = new MemoryNode();
-    for (const leaf of leaves) if (leaf.on?.host === name) for (const [path] of newTextOf(leaf)) node.put(path, 'old');
+    for (const leaf of leaves) if (leaf.on?.host === name) for (const [path] of renewedFiles(leaf)) node.put(path, 'old');
     for (const unit of [layout.etcdUnit, layout.kubeletUnit])
       node.units.set(unit, { active: 'active', enabled: 'enabled', stamp: 'old' });
     for (const pod of pods) this.#containers.set(`${name} ${pod}`, 'old');
     node.run = (argv) => this.#run(name, node, argv);
     const ask = node.ask.bind(node);
     node.ask = async (asks, abort) => {
-      if (++this.#trips >= this.dies) throw new Error('died');
-      for (const one of asks) if (one.verb === 'service') this.#restarts(name, node, one.args[0] ?? '');
+      if (++this.#roundTrips >= this.crashAt) throw new Error('died');
+      for (const one of asks) if (one.verb === 'service') this.#onRestart(name, node, one.args[0] ?? '');
       return ask(asks, abort);
     };
     return node;
   }
 
-  #restarts(name: string, node: MemoryNode, unit: string): void {
-    this.happened.push(`${name} ${unit}`);
+  #onRestart(name: string, node: MemoryNode, unit: string): void {
+    this.restarts.push(`${name} ${unit}`);
     if (unit !== layout.etcdUnit) return;
-    expect(this.leads, 'a member that leads is not restarted').not.toBe(name);
-    this.#stoodAside(name, node);
+    expect(this.leader, 'the etcd leader is not restarted').not.toBe(name);
+    this.#expectVipReleased(name, node);
   }
 
-  #stoodAside(name: string, node: MemoryNode): void {
+  #expectVipReleased(name: string, node: MemoryNode): void {
     expect(node.files.has(keepalivedPaths.aside)).toBe(true);
-    expect(this.holds, 'whoever holds the address is not restarted').not.toBe(name);
-    const aside = [...this.nodes.values()].filter((one) => one.files.has(keepalivedPaths.aside));
-    expect(aside, 'one at a time').toHaveLength(1);
+    expect(this.vipHolder, 'the holder of the VIP is not restarted').not.toBe(name);
+    const released = [...this.nodes.values()].filter((one) => one.files.has(keepalivedPaths.aside));
+    expect(released, 'one at a time').toHaveLength(1);
   }
 
   #run(name: string, node: MemoryNode, argv: readonly string[]): { status: number; output?: string } {
@@ -106,8 +106,9 @@ class Masters {
     const has = (word: string) => argv.includes(word);
     const [program = ''] = argv;
     if (program === 'ip') {
-      if (node.files.has(keepalivedPaths.aside) && this.holds === name) this.holds = names.find((one) => one !== name) ?? '';
-      return { status: 0, output: this.holds === name ? ' 10.0.0.5/24' : '' };
+      if (node.files.has(keepalivedPaths.aside) && this.vipHolder === name)
+        this.vipHolder = names.find((one) => one !== name) ?? '';
+      return { status: 0, output: this.vipHolder === name ? ' 10.0.0.5/24' : '' };
     }
     if (program === 'date') return { status: 0, output: '1000\n' };
     if (program === 'ctr' && has('containers')) {
@@ -116,19 +117,19 @@ class Masters {
     }
     if (program === 'ctr') return this.#kill(name, node, argv.at(-1) ?? '');
     if (program.endsWith('etcdctl')) {
-      if (has('move-leader')) this.leads = names[Number(argv.at(-1)) - 1] ?? '';
+      if (has('move-leader')) this.leader = names[Number(argv.at(-1)) - 1] ?? '';
       if (has('health'))
         return {
           status: 0,
           output: JSON.stringify(names.map((_, i) => ({ endpoint: `https://10.0.0.1${i}:2379`, health: true }))),
         };
       const state = (one: string) => ({
-        Status: { header: { member_id: names.indexOf(one) + 1 }, leader: names.indexOf(this.leads) + 1 },
+        Status: { header: { member_id: names.indexOf(one) + 1 }, leader: names.indexOf(this.leader) + 1 },
       });
       return { status: 0, output: JSON.stringify((has('--cluster') ? names : [name]).map(state)) };
     }
     if (program !== 'find') return { status: 0 };
-    // the files of the memory host were changed in second 1000
+    // files on a MemoryNode have an mtime of 1000 s
     const line = (pod: string) => {
       const id = this.#idOf(name, pod);
       return `${id.startsWith('a') ? '60.5' : '3540.5'} /run/containers/${id}\n`;
@@ -142,9 +143,9 @@ class Masters {
 
   #kill(name: string, node: MemoryNode, id: string): { status: number } {
     const pod = pods[Number(id.at(-1))] ?? '';
-    expect(node.text(readBy(pod)), `${pod} is not restarted before it has new files`).not.toBe('old');
-    if (pod === 'kube-apiserver') this.#stoodAside(name, node);
-    this.happened.push(`${name} ${pod}`);
+    expect(node.text(credentialFileOf(pod)), `${pod} is not restarted before it has new files`).not.toBe('old');
+    if (pod === 'kube-apiserver') this.#expectVipReleased(name, node);
+    this.restarts.push(`${name} ${pod}`);
     this.#containers.set(`${name} ${pod}`, 'new');
     return { status: 0 };
   }
@@ -163,7 +164,7 @@ class Masters {
     };
   }
 
-  /** Runs the plan as execute-plan.ts does: steps that are done are skipped, unless something before them was changed. */
+  /** Runs the plan as execute-plan.ts does: satisfied steps are skipped unless a dependency changed. */
   async renew(): Promise<void> {
     const diffs = await diffPlan({ ...plan, steps }, (host) => this.contextOf(host));
     const touched = new Set<string>();
@@ -171,15 +172,15 @@ class Masters {
   }
 
   async #perform(step: Step, satisfied: boolean, touched: Set<string>): Promise<void> {
-    const disturbed = step.needs.some((need) => touched.has(need));
-    if (disturbed) touched.add(step.id);
-    if (!disturbed && satisfied) return;
+    const dependencyChanged = step.needs.some((need) => touched.has(need));
+    if (dependencyChanged) touched.add(step.id);
+    if (!dependencyChanged && satisfied) return;
     if ((await reconcile(step.resources, this.contextOf(step.host))) === 'changed') touched.add(step.id);
   }
 
   /** The number of round trips. */
-  get trips(): number {
-    return this.#trips;
+  get roundTrips(): number {
+    return this.#roundTrips;
   }
 }
 
@@ -187,10 +188,10 @@ function expectRenewed(masters: Masters): void {
   for (const [host, node] of masters.nodes) {
     for (const leaf of leaves)
       if (leaf.on?.host === host)
-        for (const [path, text] of newTextOf(leaf)) expect(node.text(path), `${host} ${path}`).toBe(text);
+        for (const [path, text] of renewedFiles(leaf)) expect(node.text(path), `${host} ${path}`).toBe(text);
     expect(node.files.get('/var/lib/kubelet/pki/kubelet-client-current.pem')).toMatchObject({ type: 'link' });
-    for (const mark of [keepalivedPaths.aside, keepalivedPaths.asideBefore])
-      expect(node.files.has(mark), `${host} takes part again`).toBe(false);
+    for (const marker of [keepalivedPaths.aside, keepalivedPaths.asideBefore])
+      expect(node.files.has(marker), `${host} rejoins the VIP election`).toBe(false);
   }
 }
 
@@ -200,28 +201,28 @@ describe('a renewal on three masters', () => {
     masters = new Masters();
   });
 
-  test('restarts everything that uses the old certificates once, one master after the other, and then has nothing to do', async () => {
+  test('restarts each component once, one master at a time, and changes nothing on a second run', async () => {
     await masters.renew();
     expectRenewed(masters);
-    const turn = (name: string) => [layout.etcdUnit, ...pods].map((what) => `${name} ${what}`);
-    expect(masters.happened.filter((what) => !what.includes('kubelet'))).toEqual(['m1', 'm2', 'm3'].flatMap(turn));
-    expect(masters.happened.filter((what) => what.includes('kubelet'))).toHaveLength(3);
-    const before = masters.happened.length;
+    const restartsOn = (name: string) => [layout.etcdUnit, ...pods].map((entry) => `${name} ${entry}`);
+    expect(masters.restarts.filter((entry) => !entry.includes('kubelet'))).toEqual(['m1', 'm2', 'm3'].flatMap(restartsOn));
+    expect(masters.restarts.filter((entry) => entry.includes('kubelet'))).toHaveLength(3);
+    const before = masters.restarts.length;
     await masters.renew();
-    expect(masters.happened).toHaveLength(before);
+    expect(masters.restarts).toHaveLength(before);
   });
 
-  test('can be resumed after any interruption, and restarts everything after its files have changed', async () => {
-    const whole = new Masters();
-    await whole.renew();
-    for (let trip = 1; trip <= whole.trips; trip++) {
-      const cut = new Masters();
-      cut.dies = trip;
-      await expect(cut.renew(), `cut off in round trip ${trip}`).rejects.toThrow();
-      cut.revive();
-      await cut.renew();
-      expectRenewed(cut);
-      const restarted = new Set(cut.happened);
+  test('can be resumed after an interruption at any point, and restarts each component after its files change', async () => {
+    const uninterrupted = new Masters();
+    await uninterrupted.renew();
+    for (let trip = 1; trip <= uninterrupted.roundTrips; trip++) {
+      const interrupted = new Masters();
+      interrupted.crashAt = trip;
+      await expect(interrupted.renew(), `cut off in round trip ${trip}`).rejects.toThrow();
+      interrupted.revive();
+      await interrupted.renew();
+      expectRenewed(interrupted);
+      const restarted = new Set(interrupted.restarts);
       expect(restarted.size, `cut off in round trip ${trip}`).toBe(3 * 5);
     }
   });

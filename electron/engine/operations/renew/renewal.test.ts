@@ -19,7 +19,7 @@ const algorithm = 'ecdsa-p256';
 const spec = { ...specOf(), certificates: { ...specOf().certificates, algorithm } } as const;
 const leaves = leavesOf(unsurveyed(spec));
 const { signal } = new AbortController();
-const [made, renewed] = [new Date('2026-01-01T08:00:00Z'), new Date('2026-12-01T08:00:00Z')];
+const [issuedAt, renewedAt] = [new Date('2026-01-01T08:00:00Z'), new Date('2026-12-01T08:00:00Z')];
 const wanted: WantedPki = {
   policy: { algorithm, validity: spec.certificates.validity },
   clusterName: spec.name,
@@ -29,11 +29,11 @@ const wanted: WantedPki = {
 let before: ClusterPki;
 let after: ClusterPki;
 beforeAll(async () => {
-  before = await ensurePki(undefined, wanted, made);
-  after = await withNewLeaves(before, spec, leaves, renewed, signal);
+  before = await ensurePki(undefined, wanted, issuedAt);
+  after = await withNewLeaves(before, spec, leaves, renewedAt, signal);
 });
 
-describe('new certificates', () => {
+describe('renewed certificates', () => {
   test('are signed by the existing CAs, which stay unchanged', () => {
     for (const names of [
       pkiNames.etcdAuthority,
@@ -68,18 +68,18 @@ describe('new certificates', () => {
     expect(after.secrets[pkiNames.etcdServer('m1').key]).not.toBe(before.secrets[pkiNames.etcdServer('m1').key]);
   });
 
-  test('are those that an apply would create, so a following apply creates none', async () => {
-    expect(await ensurePki(after, wanted, renewed)).toEqual(after);
+  test('match what apply expects, so that the next apply issues none', async () => {
+    expect(await ensurePki(after, wanted, renewedAt)).toEqual(after);
   });
 
-  test('leave certificates alone that were not selected', async () => {
-    const some = leaves.filter((leaf) => leaf.group === 'front-proxy');
-    const result = await withNewLeaves(before, spec, some, renewed, signal);
+  test('replace only the selected certificates', async () => {
+    const selected = leaves.filter((leaf) => leaf.group === 'front-proxy');
+    const result = await withNewLeaves(before, spec, selected, renewedAt, signal);
     const changed = Object.keys(result.certificates).filter((name) => result.certificates[name] !== before.certificates[name]);
     expect(changed.sort()).toEqual(['m1', 'm2', 'm3'].map((name) => `pki.front-proxy-client.${name}.crt`));
   });
 
-  test('in kubeconfigs keep the server of the previous kubeconfig', () => {
+  test('keep the server address of the previous kubeconfig', () => {
     const kubeconfig = (name: string) => after.secrets[name] ?? '';
     expect(kubeconfig(pkiNames.scheduler('m2').kubeconfig)).toContain('https://10.0.0.12:6443');
     expect(kubeconfig(pkiNames.masterAdmin('m2').kubeconfig)).toContain('https://10.0.0.5:6443');
@@ -87,7 +87,7 @@ describe('new certificates', () => {
   });
 });
 
-describe('the record of a renewal', () => {
+describe('the renewal record', () => {
   let dir = '';
   beforeEach(async () => {
     dir = await mkdtemp(join(tmpdir(), 'barque-renewal-'));
@@ -95,7 +95,7 @@ describe('the record of a renewal', () => {
   afterEach(() => rm(dir, { recursive: true }));
   const record = { begun: '2026-12-01T08:00:00.000Z', groups: ['etcd' as const], nodes: ['m1'], made: true };
 
-  test('exists until it is deleted, and prevents everything else', async () => {
+  test('blocks other operations until it is deleted', async () => {
     await refuseUnfinishedRenewal(dir);
     await saveRenewal(dir, record);
     expect(await readRenewal(dir)).toEqual(record);

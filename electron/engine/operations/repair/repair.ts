@@ -20,8 +20,7 @@ import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
 import { describe } from '../../secrets/pki/inspect.ts';
 import { checkSignature } from '../cluster-operation.ts';
 import { changesOf, contextsOf, type Deployment, type DeploymentOptions, diffPlan } from '../deployment.ts';
-import { findCluster, reachableSpec } from '../existing-cluster.ts';
-import { firstAsked } from '../first-asked.ts';
+import { findCluster, firstAsked, reachableSpec } from '../existing-cluster.ts';
 import { asWarnings, editsShown, withHealthGate } from '../health.ts';
 import type { Prepare } from '../prepared-run.ts';
 import { withNewLeaves } from '../renew/new-leaves.ts';
@@ -30,16 +29,16 @@ import { isEndpointHostFault, updateEndpointHosts } from '../../../../shared/ope
 
 type Health = NonNullable<Checked['health']>;
 
-/** How long the end of a repair waits for nodes and pods to become Ready, in seconds. */
+/** How long the final health check waits for nodes and pods to become Ready. */
 const settleSeconds = 180;
 
 /** Repairs what the health check finds. It needs neither the API nor, on nodes with a baseline, the bundle. */
 export const prepareRepair: Prepare<RepairRequest> = async (request, context, signal) => {
   const { workspace, stage } = context;
   const spec = await reachableSpec(workspace, context.spec);
-  const reached = await context.connect(withEndpointHosts(spec));
+  const connected = await context.connect(withEndpointHosts(spec));
   stage('survey');
-  const [found, fleet] = await withoutFaulty(reached, workersOf(spec), (hosts) => findCluster(workspace, spec, hosts, signal));
+  const [found, fleet] = await withoutFaulty(connected, workersOf(spec), (hosts) => findCluster(workspace, spec, hosts, signal));
   const { health } = 'record' in found ? await checkCluster(workspace, spec, fleet, signal, found) : { health: undefined };
   if (!('record' in found) || health === undefined || found.state.kind === 'absent') {
     const { en, zh } = repairOperation.titles;
@@ -47,8 +46,8 @@ export const prepareRepair: Prepare<RepairRequest> = async (request, context, si
       problem('cluster.not-now', { operation: request.operation, state: found.state.kind, en: en.name, zh: zh.name }),
     );
   }
-  // nothing else was diagnosed, and the finding names the way out
-  if (health.components.size === 0) throwAll(health.diagnoses.map((one) => one.problem));
+  // no component could be examined; the findings say why and what to do
+  if (health.components.size === 0) throwAll(health.diagnoses.map((diagnosis) => diagnosis.problem));
   throwAll(unknownNodes(found, request.nodes ?? []));
   stage('plan');
   const options = { ...context, spec, fleet, secrets: context.reach.secrets };
@@ -85,27 +84,27 @@ export function repairOf(
   return { ...planRepair(site, health, { ...request, hasBundle, ordered: nameAt(new Date()) }), site, health };
 }
 
-/** Whether an apply may repair: a shutdown and a paused upgrade have their own ways on. */
+/** Whether apply may repair. A shut-down cluster and a paused upgrade have their own commands to continue. */
 export const mayRepairInApply = ({ status }: Health): boolean =>
   ['standing', 'degraded', 'silent'].includes(status.state.kind) &&
   meaningOf(status) !== 'shut-down' &&
   status.condition?.kind !== 'upgrade-paused';
 
-/** The same certificates and keys, with new ones for those that a repair installs and that the workspace lacks or that end soon. */
-export async function withLeavesFor({ site, leaves }: Repair, kept: ClusterPki, signal: AbortSignal): Promise<ClusterPki> {
+/** Reissues the leaf certificates that a repair installs, if they are missing from the workspace or expire soon. */
+export async function withLeavesFor({ site, leaves }: Repair, storedPki: ClusterPki, signal: AbortSignal): Promise<ClusterPki> {
   const now = new Date();
   const isUsable = ({ names }: Leaf): boolean => {
-    const pem = kept.certificates[names.certificate];
-    const hasSecrets = [names.key, names.kubeconfig ?? names.key].every((name) => name in kept.secrets);
+    const pem = storedPki.certificates[names.certificate];
+    const hasSecrets = [names.key, names.kubeconfig ?? names.key].every((name) => name in storedPki.secrets);
     return pem !== undefined && hasSecrets && describe(pem).notAfter.getTime() - now.getTime() > adviceDays.renew * 86_400_000;
   };
-  const wanted = leaves.filter((leaf) => !isUsable(leaf));
-  if (wanted.length === 0) return kept;
+  const toIssue = leaves.filter((leaf) => !isUsable(leaf));
+  if (toIssue.length === 0) return storedPki;
   refuseWrongClock(site.nodes.map(({ facts }) => facts));
-  return withNewLeaves(kept, site.spec, wanted, now, signal);
+  return withNewLeaves(storedPki, site.spec, toIssue, now, signal);
 }
 
-/** A repair as a run of its own, which ends with the health check. @throws {ProblemError} `repair.restore-unfinished`, `pki.*` */
+/** Builds a standalone repair run, which ends with the health check. @throws {ProblemError} `repair.restore-unfinished`, `pki.*` */
 export async function repairDeployment(options: DeploymentOptions, repair: Repair, signal: AbortSignal): Promise<Deployment> {
   const { workspace, fleet, spec } = options;
   const { health, excused } = repair;
@@ -113,22 +112,24 @@ export async function repairDeployment(options: DeploymentOptions, repair: Repai
   throwAll(repair.refused);
   const accepted = acceptedFor(options.bundle.digest, options.accepted);
   const findings = options.bundle === noBundle ? [] : await checkSignature(options, accepted);
-  const hasEndpointFault = health.diagnoses.some((one) => isEndpointHostFault(one.problem));
+  const hasEndpointFault = health.diagnoses.some((diagnosis) => isEndpointHostFault(diagnosis.problem));
   const site = {
     ...repair.site,
     endpointHosts: hasEndpointFault ? await probeEndpointHosts([spec], fleet.nodes, signal) : undefined,
   };
-  const work = [...repair.steps, ...updateEndpointHosts(site, [])];
-  const plan = planOf(site, [...work, healthGate(site, work, excused, work.length > 0 ? settleSeconds : 0)]);
-  // after the keys were handed over and erased, everything else can still be repaired
-  const needsKeys = work.some(({ resources }) => resources.some((one) => one.kind === 'file' && typeof one.content !== 'string'));
-  const kept = needsKeys ? await savedMaterial(workspace) : { certificates: {}, secrets: {} };
-  if (!kept) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
-  const pki = await withLeavesFor(repair, kept, signal);
+  const repairSteps = [...repair.steps, ...updateEndpointHosts(site, [])];
+  const plan = planOf(site, [...repairSteps, healthGate(site, repairSteps, excused, repairSteps.length > 0 ? settleSeconds : 0)]);
+  // if the keys were erased after the handover, everything else can still be repaired
+  const needsKeys = repairSteps.some(({ resources }) =>
+    resources.some((resource) => resource.kind === 'file' && typeof resource.content !== 'string'),
+  );
+  const storedPki = needsKeys ? await savedMaterial(workspace) : { certificates: {}, secrets: {} };
+  if (!storedPki) throw new ProblemError(problem('certificates.none', { path: workspace.dir }));
+  const pki = await withLeavesFor(repair, storedPki, signal);
   const contextOf = withHealthGate(contextsOf(options, site.cluster, { pki: () => pki }), options, record);
   const faults = health.diagnoses
     .filter(({ severity, fix, isEdit }) => severity !== 'advice' || (fix && !isEdit))
-    .map((one) => one.problem);
+    .map((diagnosis) => diagnosis.problem);
   return {
     ...options,
     accepted,
@@ -137,10 +138,13 @@ export async function repairDeployment(options: DeploymentOptions, repair: Repai
     recording: { found: record, atBegin: record, atEnd: () => record },
     plan,
     diffs: await diffPlan(plan, (host) => contextOf(host, () => undefined, signal)),
-    // without steps the health check at the end reports them
-    warnings: [...findings, ...asWarnings([...(work.length > 0 ? faults : []), ...editsShown(health), ...repair.warnings])],
-    // hosts are expected to change meanwhile, and every step observes its own again
-    confirm: () => saveMaterial(workspace, pki, kept),
+    // without repair steps, the final health check reports the faults
+    warnings: [
+      ...findings,
+      ...asWarnings([...(repairSteps.length > 0 ? faults : []), ...editsShown(health), ...repair.warnings]),
+    ],
+    // hosts are expected to change in the meantime, and every step observes its host again
+    confirm: () => saveMaterial(workspace, pki, storedPki),
     finish: () => Promise.resolve(),
     adoptsFiles: true,
     contextOf,

@@ -3,10 +3,10 @@ import type { Call, SimulatedCommand } from '../../simulator/program/program.ts'
 
 export const shutdownCommands: readonly SimulatedCommand[] = [{ program: 'systemd-run', run: schedulePowerOff }];
 
-/** Real time, whatever the simulation's speed: by then the run has ended. */
+/** In real time, whatever the simulation's speed, so that the run has ended by then. */
 const delayMs = 60_000;
 
-/** `systemd-run --unit=UNIT --on-active=60 ... systemctl poweroff`. Nobody can switch a simulated host on, so it boots by itself. */
+/** `systemd-run --unit=UNIT --on-active=60 ... systemctl poweroff`. A simulated host has no power button, so it boots by itself. */
 function schedulePowerOff(call: Call): number {
   const unit = call.argv.find((word) => word.startsWith('--unit='))?.slice('--unit='.length) ?? 'run';
   call.machine.setUnit(`${unit}.timer`, { active: 'active' });

@@ -5,7 +5,7 @@ import { changesOf } from '../deployment.ts';
 import type { Prepare } from '../prepared-run.ts';
 
 /**
- * An apply that must have nothing to change, with the tests that start pods.
+ * Verify is an apply that must have nothing to change, plus the tests that start pods.
  * @throws {ProblemError} `run.not-finished` if a host differs from the plan
  */
 export const prepareVerify: Prepare<RequestOf<'verify'>> = async (request, context, signal) => {

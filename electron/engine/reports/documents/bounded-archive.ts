@@ -2,19 +2,19 @@ import { configure, Uint8ArrayReader, ZipReader } from '@zip.js/zip.js';
 import { limits } from '../../../../shared/model/limits.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 
-const most = { file: limits.fileBytes, unpacked: 33_554_432, entries: 200 };
+const max = { file: limits.fileBytes, unpacked: 33_554_432, entries: 200 };
 
 /**
  * Unpacks an Office document with size limits before anything else reads it, so that a small file cannot expand to a huge one.
- * @param see called with each file in it
+ * @param onFile called with each file in the archive
  * @throws {ProblemError} `import.too-large`, `import.unreadable`
  */
 export async function unpackBounded(
   content: Uint8Array,
-  see: (name: string, file: Buffer) => unknown,
+  onFile: (name: string, file: Buffer) => unknown,
   signal: AbortSignal,
 ): Promise<void> {
-  if (content.length > most.file) throw tooLarge(content.length, most.file);
+  if (content.length > max.file) throw tooLarge(content.length, max.file);
   configure({ useWebWorkers: false });
   const zip = new ZipReader(new Uint8ArrayReader(content));
   try {
@@ -22,18 +22,18 @@ export async function unpackBounded(
     let entries = 0;
     for await (const entry of zip.getEntriesGenerator()) {
       signal.throwIfAborted();
-      if (++entries > most.entries) throw tooLarge(entries, most.entries);
+      if (++entries > max.entries) throw tooLarge(entries, max.entries);
       if (entry.directory) continue;
-      const pieces: Uint8Array[] = [];
+      const chunks: Uint8Array[] = [];
       const counter = new WritableStream<Uint8Array>({
-        write(piece) {
-          size += piece.length;
-          if (size > most.unpacked) throw tooLarge(size, most.unpacked);
-          pieces.push(piece);
+        write(chunk) {
+          size += chunk.length;
+          if (size > max.unpacked) throw tooLarge(size, max.unpacked);
+          chunks.push(chunk);
         },
       });
       await entry.getData(counter, { signal });
-      see(entry.filename, Buffer.concat(pieces));
+      onFile(entry.filename, Buffer.concat(chunks));
     }
   } catch (error) {
     signal.throwIfAborted();

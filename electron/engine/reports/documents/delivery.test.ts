@@ -55,13 +55,13 @@ const report: Report = {
 };
 
 /** Whether all elements are closed correctly and all text is escaped. */
-function wellFormed(text: string): boolean {
+function isWellFormed(text: string): boolean {
   const open: string[] = [];
-  for (const [, close, name = '', alone, stray] of text.matchAll(
+  for (const [, close, name = '', selfClosing, stray] of text.matchAll(
     /<(\/?)([\w:]+)(?:\s+[\w:]+="[^"<]*")*\s*(\/?)>|<\?xml[^<]*\?>|([<>])/g,
   )) {
     if (stray !== undefined) return false;
-    if (name === '' || alone === '/') continue;
+    if (name === '' || selfClosing === '/') continue;
     if (close === '') open.push(name);
     else if (open.pop() !== name) return false;
   }
@@ -69,10 +69,10 @@ function wellFormed(text: string): boolean {
 }
 
 /** The text of a document, one line for each paragraph; checks that every part is well-formed XML. */
-function textOf(content: Uint8Array): string {
+function extractText(content: Uint8Array): string {
   const zip = new PizZip(content);
   for (const [name, file] of Object.entries(zip.files))
-    if (/\.(xml|rels)$/.test(name)) expect([name, wellFormed(file.asText())]).toEqual([name, true]);
+    if (/\.(xml|rels)$/.test(name)) expect([name, isWellFormed(file.asText())]).toEqual([name, true]);
   return (zip.file('word/document.xml')?.asText() ?? '')
     .replace(/<w:br\/>/g, '\n')
     .replace(/<\/w:p>/g, '\n')
@@ -91,9 +91,9 @@ const refusal = (work: () => unknown) => {
 };
 
 describe.each(['en', 'zh'] as const)('the delivery document (%s)', (language) => {
-  const text = textOf(deliveryDocument(report, language));
+  const text = extractText(deliveryDocument(report, language));
   test('lists the deployment record, assets, test results, expiry dates and accepted findings, and has places for signatures', () => {
-    for (const held of [
+    for (const expected of [
       'demo',
       '1.34.4',
       '20260102-080000',
@@ -103,20 +103,20 @@ describe.each(['en', 'zh'] as const)('the delivery document (%s)', (language) =>
       'check.firewall',
       '张三 <&>',
     ])
-      expect(text).toContain(held);
+      expect(text).toContain(expected);
     expect(text).toContain(language === 'en' ? 'Accepted by' : '接收方');
     expect(text).toContain(language === 'en' ? 'test: every node is Ready' : '验证：所有节点 Ready');
     expect(text).toContain('cert-1.crt, 2027-01-02');
     expect(text.indexOf('cert-1.crt')).toBeLessThan(text.indexOf('cert-0.crt'));
   });
   test('names the customer, the project, the CNI and the operation of each run', () => {
-    const lines = textOf(deliveryDocument(sample, language)).split('\n');
-    const named =
+    const lines = extractText(deliveryDocument(sample, language)).split('\n');
+    const expectedLines =
       language === 'en'
         ? ['Customer: Example Power', 'Project: Billing', 'Deployment']
         : ['客户：Example Power', '项目：Billing', '部署'];
-    expect(lines).toEqual(expect.arrayContaining([...named, 'Flannel']));
-    expect(textOf(deliveryDocument({ ...sample, project: { customer: '', project: '' } }, language))).not.toMatch(
+    expect(lines).toEqual(expect.arrayContaining([...expectedLines, 'Flannel']));
+    expect(extractText(deliveryDocument({ ...sample, project: { customer: '', project: '' } }, language))).not.toMatch(
       /Customer:|客户：/,
     );
   });
@@ -126,10 +126,10 @@ describe.each(['en', 'zh'] as const)('the delivery document (%s)', (language) =>
   });
 });
 
-test('the delivery document has a date, a drawing, page numbers, hardware, owners, open points and evidence', () => {
+test('the delivery document has a date, a topology drawing, page numbers, hardware, owners, open points and evidence', () => {
   const content = deliveryDocument(sample, 'en');
-  const text = textOf(content);
-  for (const held of [
+  const text = extractText(content);
+  for (const expected of [
     'Made on 2026-01-04',
     'Debian 12\n1\n8 GB',
     '2026-12-03\n2027-01-02\nWang Fang\nThe API stops',
@@ -140,52 +140,52 @@ test('the delivery document has a date, a drawing, page numbers, hardware, owner
     'c'.repeat(64),
     'd'.repeat(64),
   ])
-    expect(text).toContain(held);
+    expect(text).toContain(expected);
   expect(text).not.toMatch(/proof|proven|None\./i);
   const zip = new PizZip(content);
   expect(zip.file('word/document.xml')?.asText()).toMatch(/<w:drawing>.*>10\.0\.0\.11<.*<\/w:drawing>/);
   expect(zip.file('word/footer1.xml')?.asText()).toContain('"PAGE"');
-  expect(textOf(deliveryDocument({ ...sample, accepted: [] }, 'en'))).toContain('Open points\nNone.\nRenewal');
+  expect(extractText(deliveryDocument({ ...sample, accepted: [] }, 'en'))).toContain('Open points\nNone.\nRenewal');
 });
 
-test('the delivery document says of a skipped test that it was not made, who skipped it, and the consequences', () => {
-  const [begun, started, , ended] = events;
-  if (!begun || !started || !ended) throw new Error('there are four events');
+test('the delivery document marks a skipped test as not tested, with who skipped it and the consequence', () => {
+  const [runStarted, stepStarted, , runFinished] = events;
+  if (!runStarted || !stepStarted || !runFinished) throw new Error('there are four events');
   const id = 'nodes-ready/m1';
   const run: RunEvent[] = [
-    ...[begun, started],
+    ...[runStarted, stepStarted],
     { at: 1_767_340_802_000, type: 'step-skipped', step: id, by: 'ops@laptop', decided: 1 },
     { at: 1_767_340_802_000, type: 'step-finished', step: id, outcome: 'skipped', problems: [] },
-    ended,
+    runFinished,
   ];
   const runs = [run.reduce(reduce, initialRunState)];
-  const tested = testsOf(runs[0], runs).map((one) => ({ ...one, digest: '' }));
-  const text = textOf(deliveryDocument({ ...report, runs, tested }, 'en'));
-  for (const held of ['skipped: not tested', 'ops@laptop', 'It was not verified that every node is Ready.'])
-    expect(text).toContain(held);
+  const tested = testsOf(runs[0], runs).map((result) => ({ ...result, digest: '' }));
+  const text = extractText(deliveryDocument({ ...report, runs, tested }, 'en'));
+  for (const expected of ['skipped: not tested', 'ops@laptop', 'It was not verified that every node is Ready.'])
+    expect(text).toContain(expected);
 });
 
 test.each(['en', 'zh'] as const)('the change request (%s) has a section for each host', (language) => {
-  const text = textOf(changeSheet({ name: 'demo' }, comparedWithBareHosts(samplePlan), language));
-  for (const held of ['m1', 'w1', 'kubeadm join --config /etc/barque/kubeadm.yaml', 'barque-containerd.service'])
-    expect(text).toContain(held);
+  const text = extractText(changeSheet({ name: 'demo' }, comparedWithBareHosts(samplePlan), language));
+  for (const expected of ['m1', 'w1', 'kubeadm join --config /etc/barque/kubeadm.yaml', 'barque-containerd.service'])
+    expect(text).toContain(expected);
   expect(text).not.toMatch(/[{}]|undefined/);
 });
 
 test.each([
   ['en', 'demo (practice mode)', 'passed'],
   ['zh', 'demo（演练模式）', '已通过'],
-] as const)('documents of a practice cluster say so beside its name, and name passed tests (%s)', (language, name, proven) => {
-  expect(textOf(deliveryDocument({ ...report, practice: true }, language))).toContain(name);
-  expect(textOf(changeSheet({ name: 'demo', practice: true }, comparedWithBareHosts(samplePlan), language))).toContain(name);
-  expect(textOf(deliveryDocument(report, language))).not.toContain(name);
-  expect(textOf(deliveryDocument(report, language))).toContain(proven);
+] as const)('documents mark a practice cluster next to its name, and label passed tests (%s)', (language, name, passedLabel) => {
+  expect(extractText(deliveryDocument({ ...report, practice: true }, language))).toContain(name);
+  expect(extractText(changeSheet({ name: 'demo', practice: true }, comparedWithBareHosts(samplePlan), language))).toContain(name);
+  expect(extractText(deliveryDocument(report, language))).not.toContain(name);
+  expect(extractText(deliveryDocument(report, language))).toContain(passedLabel);
 });
 
-test('an own template replaces the built-in one; unknown tags stay empty', () => {
+test('a custom template replaces the built-in one; unknown tags stay empty', () => {
   const content = wordPackage([paragraph('{cluster}: {#nodes}{name} {/nodes}{whatever}')]);
   expect(
-    textOf(deliveryDocument(report, 'en', { name: 'own.docx', content }))
+    extractText(deliveryDocument(report, 'en', { name: 'own.docx', content }))
       .trim()
       .split('\n')
       .at(-1),
@@ -208,23 +208,23 @@ const failing: Report = {
   },
 };
 
-test('of an unhealthy cluster the cover says so, its findings are open points, and no test passes for the present', () => {
-  const text = textOf(deliveryDocument(failing, 'en'));
+test('an unhealthy cluster is flagged on the cover, its findings are open points, and earlier test passes are marked unconfirmed', () => {
+  const text = extractText(deliveryDocument(failing, 'en'));
   expect(text).toMatch(/Health check at 2026-01-04 04:00: unhealthy\.[^]*Nodes Ready: 0 of 1\.[^]*\nThe cluster\n/);
   expect(text).toMatch(/Open points\nSeverity[^]*critical\nm1\n.*\{cluster\}/);
   expect(text).toContain('Found\nat 2026-01-02 16:00: 1/1 Ready\nConclusion\npassed at 2026-01-02 16:00; not confirmed');
   expect(text).not.toContain('None.');
 });
 
-test('a template without the tags of the health check gets its result on top, and its findings among the open points', () => {
+test('a template without health tags gets the health result on top, and the findings among the open points', () => {
   const content = wordPackage([paragraph('Ours'), paragraph('{#accepted}{host}: {by}{/accepted}{^accepted}None{/accepted}')]);
-  const text = textOf(deliveryDocument(failing, 'en', { name: 'own.docx', content })).trim();
+  const text = extractText(deliveryDocument(failing, 'en', { name: 'own.docx', content })).trim();
   expect(text).toMatch(/^Health check at .*: unhealthy\.[^]*\nOurs\nm1: not accepted$/);
 });
 
-test('a template that places the result itself has it once, also if Word has split the tag', () => {
+test('a template with its own health tag shows the result once, even if Word has split the tag', () => {
   const content = wordPackage([paragraph('Ours'), '<w:p><w:r><w:t>{hea</w:t></w:r><w:r><w:t>lth}</w:t></w:r></w:p>']);
-  const text = textOf(deliveryDocument(failing, 'en', { name: 'own.docx', content })).trim();
+  const text = extractText(deliveryDocument(failing, 'en', { name: 'own.docx', content })).trim();
   expect(text).toBe('Ours\nHealth check at 2026-01-04 04:00: unhealthy.');
 });
 
@@ -239,18 +239,18 @@ test.each([
 
 test('nothing in a template is executed', () => {
   const content = wordPackage([paragraph('{#never}{health}{/never}{cluster.constructor}{constructor}{__proto__}{1+1}')]);
-  expect(textOf(deliveryDocument(report, 'en', { name: 'own.docx', content })).trim()).toBe('');
+  expect(extractText(deliveryDocument(report, 'en', { name: 'own.docx', content })).trim()).toBe('');
 });
 
 test('the same content gives the same template', () => {
   expect(wordTemplate('delivery', 'zh').equals(wordTemplate('delivery', 'zh'))).toBe(true);
 });
 
-test('the delivery document has a drill with its timelines only if there was one', () => {
-  const xmlOf = (runs: Report['runs']) =>
+test('the delivery document includes a drill section with timelines only if a drill was run', () => {
+  const documentXml = (runs: Report['runs']) =>
     new PizZip(deliveryDocument({ ...report, runs }, 'zh')).file('word/document.xml')?.asText() ?? '';
-  expect(xmlOf(report.runs)).not.toContain('故障切换测试');
-  const xml = xmlOf([...report.runs, failedDrill.reduce(reduce, initialRunState)]);
+  expect(documentXml(report.runs)).not.toContain('故障切换测试');
+  const xml = documentXml([...report.runs, failedDrill.reduce(reduce, initialRunState)]);
   expect(xml).toMatch(/故障切换测试.*未通过.*中断时间超过上限.*descr="隔离 master 网络：m1".*descr="隔离 worker 网络：w1"/s);
   const ids = xml.match(/(?<=Pr id=")\d+/g) ?? [];
   expect(new Set(ids).size).toBe(ids.length);

@@ -27,25 +27,25 @@ export interface OwnTemplate {
 
 /**
  * The delivery document: deployment record, assets, test results, expiry dates, accepted findings and places for signatures. Like
- * the report, it contains no secrets. A template without the tags of the health check gets its result on top, and its findings
- * among the accepted ones.
+ * the report, it contains no secrets. A template without the health tags gets the health result on top, and the health findings
+ * among the accepted findings.
  * @throws {ProblemError} `document.template`
  */
-export function deliveryDocument(report: Report, language: Language, own?: OwnTemplate): Buffer {
-  const w = reportWords[language];
+export function deliveryDocument(report: Report, language: Language, customTemplate?: OwnTemplate): Buffer {
+  const labels = reportWords[language];
   const { cluster, practice, networks, versions, certificates, runs, unreadable = [], accepted } = report;
   const finishing = finishingRun(runs);
-  const { made, health, checked, tested = [], owner = '' } = report;
-  const time = (at: number | undefined) => (at === undefined ? '' : minute(at, made));
+  const { made: createdAt, health, checked, tested = [], owner = '' } = report;
+  const time = (at: number | undefined) => (at === undefined ? '' : minute(at, createdAt));
   // a decision to skip a step is listed like an accepted finding
   const skipped = finishing === undefined ? [] : skippedSteps(finishing);
   const renewals = [...certificates].sort((a, b) => a.notAfter.localeCompare(b.notAfter) || a.name.localeCompare(b.name));
-  const first = renewals.find(({ name }) => !isUserCertificate(name));
+  const firstToExpire = renewals.find(({ name }) => !isUserCertificate(name));
   const findings = findingRows(health, language, 'cli');
   const points = [
     ...pointRows(accepted, language),
     ...skipped.map(({ title, host, skip }) => ({
-      finding: `${w.status.skipped}: ${wordsOf(title, language)}`,
+      finding: `${labels.status.skipped}: ${wordsOf(title, language)}`,
       host,
       by: skip?.by ?? '',
       reason: skipCost(title, language) ?? '',
@@ -58,16 +58,16 @@ export function deliveryDocument(report: Report, language: Language, own?: OwnTe
     reason: cure,
   }));
   const values: WordData = {
-    health: healthResult(health, made, language),
+    health: healthResult(health, createdAt, language),
     healthDetails: statementLines(report, language).join('\n'),
     healthFindings: findings,
     healthFindingCount: findings.length,
     cluster: markedName({ name: cluster.name, practice }, language),
-    made: recordWords[language].made(day(made.at, made), zoneOf(made)),
+    made: recordWords[language].made(day(createdAt.at, createdAt), zoneOf(createdAt)),
     topology: wordDrawing(drawingIn(report, language)),
     kubernetes: cluster.kubernetes,
     endpoint: cluster.endpoint,
-    etcd: w.topology(cluster.etcd),
+    etcd: labels.topology(cluster.etcd),
     customer: report.project?.customer ?? '',
     project: report.project?.project ?? '',
     cni: networks.plugin[language],
@@ -80,77 +80,81 @@ export function deliveryDocument(report: Report, language: Language, own?: OwnTe
         operation: operationIn(report, run, language),
         begun: time(run.startedAt),
         ended: time(run.finishedAt),
-        outcome: w.outcome[run.status],
+        outcome: labels.outcome[run.status],
       })),
-      ...unreadable.map((run) => ({ run, operation: '', begun: '', ended: '', outcome: w.unreadable })),
+      ...unreadable.map((run) => ({ run, operation: '', begun: '', ended: '', outcome: labels.unreadable })),
     ],
     nodes: hostRows(report),
     versions: versions.map(({ name, version }) => ({ name, version })),
-    proofs: testRows(tested, health, made, language).map(({ purpose, ...rest }) => ({ proof: purpose, ...rest })),
-    ...runReportData(runs, made, language),
+    // the test results; custom templates depend on the tags' names
+    proofs: testRows(tested, health, createdAt, language).map(({ purpose, ...rest }) => ({ proof: purpose, ...rest })),
+    ...runReportData(runs, createdAt, language),
     checks: checked === undefined ? [] : checkRows(checked, language),
     checksEvidence: checksLead(checked, language),
-    renewals: renewalRows(certificates, owner, made, language),
-    firstExpiry: first ? `${first.name}${first.host === undefined ? '' : ` (${first.host})`}, ${day(first.notAfter, made)}` : '',
-    certificates: renewals.map(({ name, host = '', notAfter }) => ({ name, host, until: day(notAfter, made) })),
+    renewals: renewalRows(certificates, owner, createdAt, language),
+    firstExpiry: firstToExpire
+      ? `${firstToExpire.name}${firstToExpire.host === undefined ? '' : ` (${firstToExpire.host})`}, ${day(firstToExpire.notAfter, createdAt)}`
+      : '',
+    certificates: renewals.map(({ name, host = '', notAfter }) => ({ name, host, until: day(notAfter, createdAt) })),
   };
   return fillWord(
-    own?.content ?? wordTemplate('delivery', language),
+    customTemplate?.content ?? wordTemplate('delivery', language),
     (hasTag) => {
-      const open = hasTag('#healthFindings') ? points : [...findingsAsPoints, ...points];
+      const openPoints = hasTag('#healthFindings') ? points : [...findingsAsPoints, ...points];
       return {
-        values: { ...values, openPoints: open.length, accepted: open },
+        values: { ...values, openPoints: openPoints.length, accepted: openPoints },
         before: hasTag('health') ? '' : healthStatement('left'),
       };
     },
-    own?.name ?? '',
+    customTemplate?.name ?? '',
   );
 }
 
 /**
- * The change request of a plan, for approval before it is carried out: for each host the changes, the affected services, and how
- * to undo them.
+ * The change request for a plan, to be approved before it runs: for each host the changes, the affected services, and how to
+ * undo them.
  * @throws {ProblemError} `document.template`
  */
 export function changeSheet(
   cluster: NamedCluster,
   planned: readonly PlannedStep[],
   language: Language,
-  own?: OwnTemplate,
+  customTemplate?: OwnTemplate,
 ): Buffer {
-  const w = runbookWords[language];
+  const labels = runbookWords[language];
   const hosts = changesByHost(planned, language);
   const steps = hosts.flatMap((host) => host.steps);
   return fillWord(
-    own?.content ?? wordTemplate('change-sheet', language),
+    customTemplate?.content ?? wordTemplate('change-sheet', language),
     {
       cluster: markedName(cluster, language),
       steps: steps.length,
       hostCount: hosts.length,
+      // the number of irreversible steps; custom templates depend on the tag's name
       forever: steps.filter(({ risk }) => risk === 'irreversible').length,
       hosts: hosts.map(({ host, steps: changes, services, undo }) => ({
         host,
-        changes: changes.map(({ title, risk, does }) => ({ title, risk: w.risk[risk], does: does.join('\n') })),
-        services: services.length === 0 ? w.noServices : w.listed(services),
+        changes: changes.map(({ title, risk, does }) => ({ title, risk: labels.risk[risk], does: does.join('\n') })),
+        services: services.length === 0 ? labels.noServices : labels.listed(services),
         undo: undo.join('\n'),
       })),
     },
-    own?.name ?? '',
+    customTemplate?.name ?? '',
   );
 }
 
-/** For each operation that has a report: a list with that of its latest run, or an empty one. */
-const runReportData = (runs: readonly RunState[], made: Made, language: Language): Record<string, object[]> =>
+/** Template data for each operation that has a report: a list with the report of its latest run, or an empty list. */
+const runReportData = (runs: readonly RunState[], createdAt: Made, language: Language): Record<string, object[]> =>
   Object.fromEntries(
     Object.entries(runReports).map(([operation, { covers, content, table }], index) => {
       const run = runs.findLast(covers);
       if (run === undefined) return [operation, []];
-      const { summary, findings, rows } = content(run, made, language);
+      const { summary, findings, rows } = content(run, createdAt, language);
       // each drawing needs ids of its own
-      const drawn = rows.map(({ cells, timeline }, at) => ({
+      const rowsWithTimelines = rows.map(({ cells, timeline }, rowIndex) => ({
         ...cells,
-        timeline: wordDrawing(timeline, 100_000 * (100 * index + at + 1)),
+        timeline: wordDrawing(timeline, 100_000 * (100 * index + rowIndex + 1)),
       }));
-      return [operation, [{ summary, findings: findings.map((finding) => ({ finding })), [table.tag]: drawn }]];
+      return [operation, [{ summary, findings: findings.map((finding) => ({ finding })), [table.tag]: rowsWithTimelines }]];
     }),
   );

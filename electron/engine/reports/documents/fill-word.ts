@@ -10,11 +10,11 @@ export interface WordData {
   readonly [tag: string]: Text | readonly WordData[];
 }
 
-/** For a template that may lack tags: the values, and WordprocessingML to put before its first paragraph. */
+/** Adapts to a template that may lack some tags. Returns the values, and WordprocessingML to insert before the first paragraph. */
 type Adapt = (hasTag: (tag: string) => boolean) => { readonly values: WordData; readonly before: string };
 
-const explained = z.object({ properties: z.object({ explanation: z.string() }) });
-const several = z.object({ properties: z.object({ errors: z.array(explained) }) });
+const templateError = z.object({ properties: z.object({ explanation: z.string() }) });
+const multiError = z.object({ properties: z.object({ errors: z.array(templateError) }) });
 
 /**
  * Fills a Word template with values. Unknown tags stay empty. Tags are only names: nothing in a template is executed.
@@ -23,21 +23,21 @@ const several = z.object({ properties: z.object({ errors: z.array(explained) }) 
 export function fillWord(template: Uint8Array, data: WordData | Adapt, name: string): Buffer {
   try {
     const zip = new PizZip(template);
-    const values = typeof data === 'function' ? adapted(zip, data) : data;
+    const values = typeof data === 'function' ? adaptTemplate(zip, data) : data;
     const document = new Docxtemplater(zip, {
       paragraphLoop: true,
       linebreaks: true,
       nullGetter: () => '',
       errorLogging: false,
     });
-    document.render(cleaned(values));
+    document.render(sanitize(values));
     return document.getZip().generate({ type: 'nodebuffer', compression: 'DEFLATE' });
   } catch (error) {
-    throw new ProblemError(problem('document.template', { path: name, reasons: reasonsOf(error) }));
+    throw new ProblemError(problem('document.template', { path: name, reasons: describeError(error) }));
   }
 }
 
-function adapted(zip: PizZip, adapt: Adapt): WordData {
+function adaptTemplate(zip: PizZip, adapt: Adapt): WordData {
   const body = /<w:body(?:\s[^<>]*)?>/;
   const main = zip.file(/^word\/document\d*\.xml$/).find((file) => body.test(file.asText()));
   if (main === undefined) throw new RangeError('the template has no body');
@@ -52,18 +52,18 @@ function adapted(zip: PizZip, adapt: Adapt): WordData {
   return values;
 }
 
-const cleaned = (data: WordData): WordData =>
+const sanitize = (data: WordData): WordData =>
   Object.fromEntries(
     Object.entries(data).map(([tag, value]) => [
       tag,
-      typeof value === 'string' ? printable(value) : typeof value === 'number' ? value : value.map(cleaned),
+      typeof value === 'string' ? printable(value) : typeof value === 'number' ? value : value.map(sanitize),
     ]),
   );
 
-function reasonsOf(error: unknown): string[] {
-  const many = several.safeParse(error);
-  if (many.success)
-    return many.data.properties.errors.slice(0, 10).map(({ properties }) => printable(properties.explanation).slice(0, 200));
-  const one = explained.safeParse(error);
-  return [printable(one.success ? one.data.properties.explanation : 'not a Word document (.docx)').slice(0, 200)];
+function describeError(error: unknown): string[] {
+  const multiple = multiError.safeParse(error);
+  if (multiple.success)
+    return multiple.data.properties.errors.slice(0, 10).map(({ properties }) => printable(properties.explanation).slice(0, 200));
+  const single = templateError.safeParse(error);
+  return [printable(single.success ? single.data.properties.explanation : 'not a Word document (.docx)').slice(0, 200)];
 }

@@ -5,23 +5,23 @@ import { unpackBounded } from './bounded-archive.ts';
 import { reasonOf } from '../../util/durable-file.ts';
 import type { OwnTemplate } from './delivery.ts';
 
-const largest = 4_194_304;
+const maxTemplateBytes = 4_194_304;
 
 /**
  * Reads a custom template.
  * @throws {ProblemError} `document.template`, `import.too-large`, `import.unreadable`
  */
 export async function readTemplate(path: string, signal: AbortSignal): Promise<OwnTemplate> {
-  const content = await readPlain(path, signal);
+  const content = await readRegularFile(path, signal);
   await unpackBounded(content, () => undefined, signal);
   return { name: basename(path), content };
 }
 
-async function readPlain(path: string, signal: AbortSignal): Promise<Buffer> {
+async function readRegularFile(path: string, signal: AbortSignal): Promise<Buffer> {
   const unusable = (reason: string) => new ProblemError(problem('document.template', { path, reasons: [reason] }));
-  const found = await stat(path).catch(() => undefined);
-  if (!found?.isFile()) throw unusable(found === undefined ? 'ENOENT' : 'EISDIR');
-  if (found.size > largest) throw unusable(`${found.size} bytes are too many`);
+  const stats = await stat(path).catch(() => undefined);
+  if (!stats?.isFile()) throw unusable(stats === undefined ? 'ENOENT' : 'EISDIR');
+  if (stats.size > maxTemplateBytes) throw unusable(`the file is too large (${stats.size} bytes)`);
   return readFile(path, { signal }).catch((error: unknown) => {
     signal.throwIfAborted();
     throw unusable(reasonOf(error));

@@ -5,31 +5,30 @@ import { unpackBounded } from './bounded-archive.ts';
 import { mergesIn, sheetPaths, withMergesFilled, type Merge } from './merged-cells.ts';
 
 /** Limits for a workbook. It may have titles and notes besides its nodes. */
-const most = { sheets: 20, rows: limits.nodes + 100, cells: 65, text: 4096, lastRow: 20_000, lastColumn: 512 };
+const max = { sheets: 20, rows: limits.nodes + 100, cells: 65, text: 4096, lastRow: 20_000, lastColumn: 512 };
 
 /**
- * The cells of a workbook's sheets as text, starting with the first rows. It is unpacked in pieces with a size limit, so a small
- * file cannot become a huge one.
+ * Reads the first rows of a workbook's sheets as text. The file is unpacked with a size limit, which guards against zip bombs.
  * @throws {ProblemError} `import.too-large`, `import.unreadable`
  */
 export async function readWorkbook(content: Uint8Array, signal: AbortSignal): Promise<{ name: string; rows: string[][] }[]> {
   const merges = new Map<string, Merge[]>();
   const parts = new Map<string, string>();
-  const see = (name: string, file: Buffer) => {
+  const onFile = (name: string, file: Buffer) => {
     if (/worksheets/i.test(name)) {
       const sheet = file.toString('latin1');
       checkExtent(sheet);
       merges.set(name, mergesIn(sheet));
     } else if (/^xl\/(_rels\/)?workbook\.xml/.test(name)) parts.set(name, file.toString('latin1'));
   };
-  await unpackBounded(content, see, signal);
+  await unpackBounded(content, onFile, signal);
   const paths = sheetPaths(parts.get('xl/workbook.xml') ?? '', parts.get('xl/_rels/workbook.xml.rels') ?? '');
   try {
     const sheets = await readSheets(Buffer.from(content));
-    return sheets.slice(0, most.sheets).map(({ sheet: name, data }, i) => {
+    return sheets.slice(0, max.sheets).map(({ sheet: name, data }, i) => {
       const rows = data
-        .slice(0, most.rows)
-        .map((row) => row.slice(0, most.cells).map((cell) => (cell === null ? '' : String(cell).slice(0, most.text))));
+        .slice(0, max.rows)
+        .map((row) => row.slice(0, max.cells).map((cell) => (cell === null ? '' : String(cell).slice(0, max.text))));
       return { name, rows: withMergesFilled(rows, merges.get(paths[i] ?? '') ?? []) };
     });
   } catch {
@@ -43,9 +42,9 @@ function checkExtent(sheet: string): void {
     for (const corner of value.split(':')) {
       const [whole, letters = '', digits = ''] = /^([A-Z]{0,3})(\d{0,7})$/.exec(corner) ?? [];
       const column = Array.from(letters).reduce((n, letter) => n * 26 + letter.charCodeAt(0) - 64, 0);
-      if (whole === undefined || Number(digits) > most.lastRow) throw tooLarge(Number(digits), most.lastRow);
-      if (column > most.lastColumn)
-        throw new ProblemError(problem('import.too-large', { size: column, limit: most.lastColumn, what: 'columns' }));
+      if (whole === undefined || Number(digits) > max.lastRow) throw tooLarge(Number(digits), max.lastRow);
+      if (column > max.lastColumn)
+        throw new ProblemError(problem('import.too-large', { size: column, limit: max.lastColumn, what: 'columns' }));
     }
   }
 }

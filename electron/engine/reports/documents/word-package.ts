@@ -10,11 +10,11 @@ export const printable = (text: string): string =>
 const run = (text: string, bold = false): string =>
   `<w:r>${bold ? '<w:rPr><w:b/></w:rPr>' : ''}<w:t xml:space="preserve">${xml(text)}</w:t></w:r>`;
 
-/** A paragraph; `Code` is for what is typed on a host. */
+/** A paragraph; the `Code` style is for commands. */
 export const paragraph = (text: string, style?: 'Title' | 'Heading1' | 'Code' | 'Cover' | 'Centred' | 'Lead'): string =>
   `<w:p>${style ? `<w:pPr><w:pStyle w:val="${style}"/></w:pPr>` : ''}${run(text)}</w:p>`;
 
-/** A bold line and a text in a frame. It uses no style, so that it also fits into the documents of others. */
+/** A bold title and a text in a frame. It uses no named style, so that it also works in custom templates. */
 export function framed(title: string, text: string, align: 'left' | 'center'): string {
   const sides = ['top', 'left', 'bottom', 'right'].map(
     (side) => `<w:${side} w:val="single" w:sz="8" w:space="8" w:color="556372"/>`,
@@ -32,23 +32,23 @@ export const textWidth = 9638;
 /**
  * A table as wide as the page, with a heading row on each page. Its rows are texts, or rows that docxtemplater repeats, with the
  * loop's tags in the first and the last cell.
- * @param shares how wide the columns are compared with each other; alike by default
+ * @param shares the relative column widths; equal by default
  */
 export function table(
   head: readonly string[],
   rows: readonly (readonly string[])[],
   shares: readonly number[] = head.map(() => 1),
 ): string {
-  const whole = shares.reduce((sum, share) => sum + share, 0);
-  const widths = shares.map((share) => Math.floor((textWidth * share) / whole));
-  const row = (cells: readonly string[], at: number) => {
-    const isHead = at === 0;
+  const total = shares.reduce((sum, share) => sum + share, 0);
+  const widths = shares.map((share) => Math.floor((textWidth * share) / total));
+  const row = (cells: readonly string[], rowIndex: number) => {
+    const isHead = rowIndex === 0;
     // a short table stays on one page
-    const style = `<w:pPr><w:pStyle w:val="Cell"/>${isHead || (at < rows.length && rows.length < 10) ? '<w:keepNext/>' : ''}</w:pPr>`;
+    const style = `<w:pPr><w:pStyle w:val="Cell"/>${isHead || (rowIndex < rows.length && rows.length < 10) ? '<w:keepNext/>' : ''}</w:pPr>`;
     const shade = isHead ? '<w:shd w:val="clear" w:color="auto" w:fill="E8EEF4"/>' : '';
     const cell = (text: string, column: number) =>
       `<w:tc><w:tcPr><w:tcW w:w="${widths[column] ?? 0}" w:type="dxa"/>${shade}</w:tcPr><w:p>${style}${run(text, isHead)}</w:p></w:tc>`;
-    // room to write by hand
+    // leave space for handwriting
     const height = cells.slice(1).every((text) => text === '') ? '<w:trHeight w:val="680"/>' : '';
     return `<w:tr><w:trPr><w:cantSplit/>${height}${isHead ? '<w:tblHeader/>' : ''}</w:trPr>${cells.map(cell).join('')}</w:tr>`;
   };
@@ -72,7 +72,7 @@ const code =
   '<w:style w:type="paragraph" w:styleId="Code"><w:name w:val="Code"/><w:rPr><w:rFonts w:ascii="Consolas" w:hAnsi="Consolas"/><w:sz w:val="18"/></w:rPr></w:style>';
 const style = (id: string, layout: string, font: string) =>
   `<w:style w:type="paragraph" w:styleId="${id}"><w:name w:val="${id}"/><w:pPr>${layout}</w:pPr><w:rPr>${font}</w:rPr></w:style>`;
-const others = [
+const otherStyles = [
   style(
     'Cover',
     '<w:spacing w:before="3600" w:after="400"/><w:jc w:val="center"/>',
@@ -85,11 +85,11 @@ const others = [
 const borders = ['top', 'left', 'bottom', 'right', 'insideH', 'insideV']
   .map((side) => `<w:${side} w:val="single" w:sz="4" w:color="8A97A6"/>`)
   .join('');
-const styles = `${head}<w:styles ${namespace}><w:docDefaults><w:rPrDefault><w:rPr><w:rFonts w:ascii="Calibri" w:hAnsi="Calibri" w:eastAsia="Microsoft YaHei"/><w:sz w:val="21"/></w:rPr></w:rPrDefault></w:docDefaults>${heading('Title', 40)}${heading('Heading1', 28)}${code}${others}<w:style w:type="table" w:styleId="Grid"><w:name w:val="Grid"/><w:tblPr><w:tblBorders>${borders}</w:tblBorders></w:tblPr></w:style></w:styles>`;
+const styles = `${head}<w:styles ${namespace}><w:docDefaults><w:rPrDefault><w:rPr><w:rFonts w:ascii="Calibri" w:hAnsi="Calibri" w:eastAsia="Microsoft YaHei"/><w:sz w:val="21"/></w:rPr></w:rPrDefault></w:docDefaults>${heading('Title', 40)}${heading('Heading1', 28)}${code}${otherStyles}<w:style w:type="table" w:styleId="Grid"><w:name w:val="Grid"/><w:tblPr><w:tblBorders>${borders}</w:tblBorders></w:tblPr></w:style></w:styles>`;
 
 const field = (name: string) => `<w:fldSimple w:instr="${name}">${run('1')}</w:fldSimple>`;
 const footer = `${head}<w:ftr ${namespace}><w:p><w:pPr><w:pStyle w:val="Cell"/><w:jc w:val="center"/></w:pPr>${field('PAGE')}${run(' / ')}${field('NUMPAGES')}</w:p></w:ftr>`;
-/** Without this Word takes the document for one of 2007, which had no groups of shapes. */
+/** Without this, Word opens the document in Word 2007 mode, which has no shape groups. */
 const settings = `${head}<w:settings ${namespace}><w:compat><w:compatSetting w:name="compatibilityMode" w:uri="http://schemas.microsoft.com/office/word" w:val="15"/></w:compat></w:settings>`;
 
 /** A Word document with this content, page numbers, and the few parts that every word processor requires. */
@@ -108,6 +108,6 @@ export function wordPackage(body: readonly string[]): Buffer {
     'word/document.xml': `${head}<w:document ${namespace}><w:body>${body.join('')}<w:sectPr><w:footerReference xmlns:r="http://schemas.openxmlformats.org/officeDocument/2006/relationships" w:type="default" r:id="r2"/><w:pgSz w:w="11906" w:h="16838"/><w:pgMar w:top="1134" w:right="1134" w:bottom="1134" w:left="1134" w:header="600" w:footer="600" w:gutter="0"/></w:sectPr></w:body></w:document>`,
   };
   for (const [name, text] of Object.entries(files)) zip.file(name, text, { date: new Date(1980, 0, 1) });
-  // a few pages: compressing them would take longer than making them
+  // only a few pages: compressing them would take longer than building them
   return zip.generate({ type: 'nodebuffer', compression: 'STORE' });
 }

@@ -4,10 +4,10 @@ import { recordWords } from '../../../../shared/reports/record-words.ts';
 import { reportWords } from '../../../../shared/reports/words.ts';
 import { runReports } from '../../../../shared/reports/run-reports.ts';
 
-/** Barque's own documents. Each can be replaced by a template with the same tags. */
+/** The built-in documents. Each can be replaced by a custom template with the same tags. */
 export type WordTemplate = 'delivery' | 'change-sheet';
 
-const words = {
+const templateLabels = {
   en: {
     delivery: 'Delivery document',
     subject: 'Kubernetes cluster {cluster}',
@@ -68,97 +68,101 @@ const words = {
   },
 } as const;
 
-/** The result of the health check, with its tags. */
+/** The frame with the template tags for the health check's result. */
 export const healthStatement = (align: 'left' | 'center'): string => framed('{health}', '{healthDetails}', align);
 
-/** Barque's own template as a Word document with tags for docxtemplater. */
-export function wordTemplate(which: WordTemplate, language: Language): Buffer {
-  const w = words[language];
-  const r = recordWords[language];
-  const c = r.recordColumns;
+/** Builds a built-in template: a Word document with docxtemplater tags. */
+export function wordTemplate(kind: WordTemplate, language: Language): Buffer {
+  const labels = templateLabels[language];
+  const recordLabels = recordWords[language];
+  const recordColumns = recordLabels.recordColumns;
   const list = (name: string, columns: Readonly<Record<string, string>>, shares: readonly number[]) =>
     table(Object.values(columns), [repeated(name, Object.keys(columns))], shares);
   const section = (title: string, ...content: readonly string[]) => [paragraph(title, 'Heading1'), ...content];
   const signatures = (parties: readonly string[]) =>
     section(
-      w.signatures,
+      labels.signatures,
       table(
-        w.signing,
+        labels.signing,
         parties.map((party) => [party, '', '', '']),
       ),
     );
-  if (which === 'change-sheet')
+  if (kind === 'change-sheet')
     return wordPackage([
-      paragraph(w.changes, 'Title'),
-      paragraph(w.changesLead),
+      paragraph(labels.changes, 'Title'),
+      paragraph(labels.changesLead),
       paragraph('{#hosts}'),
       paragraph('{host}', 'Heading1'),
-      table(w.step, [repeated('changes', ['title', 'risk', 'does'])], [3, 2, 8]),
-      paragraph(w.touched),
-      paragraph(w.undo),
+      table(labels.step, [repeated('changes', ['title', 'risk', 'does'])], [3, 2, 8]),
+      paragraph(labels.touched),
+      paragraph(labels.undo),
       paragraph('{/hosts}'),
-      ...signatures(w.approvers),
+      ...signatures(labels.approvers),
     ]);
   return wordPackage([
-    paragraph(w.delivery, 'Cover'),
-    paragraph(w.subject, 'Centred'),
+    paragraph(labels.delivery, 'Cover'),
+    paragraph(labels.subject, 'Centred'),
     ...(['customer', 'project'] as const).flatMap((key) => [
       paragraph(`{#${key}}`),
-      paragraph(`${r[key]}${language === 'zh' ? '：' : ': '}{${key}}`, 'Centred'),
+      paragraph(`${recordLabels[key]}${language === 'zh' ? '：' : ': '}{${key}}`, 'Centred'),
       paragraph(`{/${key}}`),
     ]),
     paragraph('{made}', 'Centred'),
     healthStatement('center'),
     pageBreak,
     ...section(
-      w.overview,
+      labels.overview,
       paragraph('{@topology}'),
       paragraph(''),
       table(
-        w.item,
+        labels.item,
         [
-          [w.kubernetes, '{kubernetes}'],
-          [w.endpoint, '{endpoint}'],
-          [w.etcd, '{etcd}'],
-          [r.cni, '{cni}'],
-          [w.pods, '{pods}'],
-          [w.services, '{services}'],
-          [w.domain, '{domain}'],
+          [labels.kubernetes, '{kubernetes}'],
+          [labels.endpoint, '{endpoint}'],
+          [labels.etcd, '{etcd}'],
+          [recordLabels.cni, '{cni}'],
+          [labels.pods, '{pods}'],
+          [labels.services, '{services}'],
+          [labels.domain, '{domain}'],
         ],
         [1, 3],
       ),
     ),
-    ...section(w.assets, list('nodes', r.nodeColumns, [4, 4, 3, 7, 2, 3])),
+    ...section(labels.assets, list('nodes', recordLabels.nodeColumns, [4, 4, 3, 7, 2, 3])),
     ...section(
-      r.openPoints,
+      recordLabels.openPoints,
       ...['{^accepted}', '{^healthFindings}', reportWords[language].noneAccepted, '{/healthFindings}', '{/accepted}'].map(
         (text) => paragraph(text),
       ),
       paragraph('{#healthFindingCount}'),
-      list('healthFindings', r.findingColumns, [2.5, 2.7, 6.6, 5, 5]),
+      list('healthFindings', recordLabels.findingColumns, [2.5, 2.7, 6.6, 5, 5]),
       paragraph('{/healthFindingCount}'),
       paragraph('{#openPoints}'),
-      list('accepted', r.pointColumns, [5.5, 3, 3.4, 3.4, 3, 4.5, 3.5]),
+      list('accepted', recordLabels.pointColumns, [5.5, 3, 3.4, 3.4, 3, 4.5, 3.5]),
       paragraph('{/openPoints}'),
     ),
-    ...section(r.renewals, paragraph(w.renewalLead, 'Lead'), list('renewals', r.renewalColumns, [3.5, 3, 3, 3, 9])),
     ...section(
-      w.record,
-      table(w.runs, [repeated('runs', ['operation', 'run', 'begun', 'ended', 'outcome'])], [4, 6, 3.6, 3.6, 2.4]),
+      recordLabels.renewals,
+      paragraph(labels.renewalLead, 'Lead'),
+      list('renewals', recordLabels.renewalColumns, [3.5, 3, 3, 3, 9]),
     ),
-    ...section(w.versions, table(w.parts, [repeated('versions', ['name', 'version'])], [2, 1])),
     ...section(
-      r.tests,
+      labels.record,
+      table(labels.runs, [repeated('runs', ['operation', 'run', 'begun', 'ended', 'outcome'])], [4, 6, 3.6, 3.6, 2.4]),
+    ),
+    ...section(labels.versions, table(labels.parts, [repeated('versions', ['name', 'version'])], [2, 1])),
+    ...section(
+      recordLabels.tests,
       paragraph('{#proofs}'),
       table(
-        [c.purpose, '{proof}'],
+        [recordColumns.purpose, '{proof}'],
         [
           [reportWords[language].when, '{when} · {host}'],
-          [c.steps, '{steps}'],
-          [c.expected, '{expected}'],
-          [c.found, '{found}'],
-          [c.result, '{result}'],
-          [r.evidence, '{evidence}'],
+          [recordColumns.steps, '{steps}'],
+          [recordColumns.expected, '{expected}'],
+          [recordColumns.found, '{found}'],
+          [recordColumns.result, '{result}'],
+          [recordLabels.evidence, '{evidence}'],
         ],
         [1, 6],
       ),
@@ -183,8 +187,8 @@ export function wordTemplate(which: WordTemplate, language: Language): Buffer {
         paragraph(`{/${operation}}`),
       ],
     ),
-    ...section(r.checks, paragraph('{checksEvidence}', 'Lead'), list('checks', c, [4, 6, 5, 5, 3.2])),
-    ...signatures(w.parties),
-    ...section(w.appendix, table(w.certificates, [repeated('certificates', ['name', 'host', 'until'])], [3, 1, 1])),
+    ...section(recordLabels.checks, paragraph('{checksEvidence}', 'Lead'), list('checks', recordColumns, [4, 6, 5, 5, 3.2])),
+    ...signatures(labels.parties),
+    ...section(labels.appendix, table(labels.certificates, [repeated('certificates', ['name', 'host', 'until'])], [3, 1, 1])),
   ]);
 }

@@ -20,7 +20,7 @@ const refusal = async (content: Uint8Array): Promise<unknown> => {
   }
 };
 
-test.each(['en', 'zh'] as const)("the template's columns (%s) are recognised when the file comes back", async (language) => {
+test.each(['en', 'zh'] as const)("the import recognises the template's columns (%s)", async (language) => {
   const { content } = await nodeTemplate(language);
   expect((await readWorkbook(content, signal))[0]?.rows[0]?.map(columnOf)).toEqual(columns);
   expect(columns.map((column) => columnOf(titleOf(column, language)))).toEqual(columns);
@@ -52,7 +52,7 @@ test('a workbook that was filled in is imported; errors are reported by cell', a
   ]);
 });
 
-test('merged cells count for each host beside them', async () => {
+test('merged cells apply to every host row that they span', async () => {
   const sheet = (rows: readonly (readonly string[])[], merges: readonly string[]) => {
     const cell = (text: string, at: string) => (text === '' ? '' : `<c r="${at}" t="inlineStr"><is><t>${text}</t></is></c>`);
     const line = (cells: readonly string[], i: number) =>
@@ -115,7 +115,7 @@ test('tables become a workbook in which no text is a formula', async () => {
   expect(new PizZip(content).file('xl/worksheets/sheet1.xml')?.asText()).not.toContain('<f>');
 });
 
-test('a small file that expands to a huge one is refused', async () => {
+test('a zip bomb is refused', async () => {
   const zeros = await zipOf([{ path: 'xl/worksheets/sheet1.xml', content: new Uint8Array(40_000_000) }], undefined, signal);
   expect(zeros.length).toBeLessThan(100_000);
   expect(await refusal(zeros)).toBe('import.too-large');
@@ -124,7 +124,7 @@ test('a small file that expands to a huge one is refused', async () => {
 test.each(['XFD1048576', 'A1048576', 'XFD1', '&#88;FD9'])(
   'a sheet whose farthest cell is %s is refused before a grid is allocated',
   async (cell) => {
-    const sheet = (inside: string) => `<worksheet><sheetData><row r="1">${inside}</row></sheetData></worksheet>`;
+    const sheet = (cells: string) => `<worksheet><sheetData><row r="1">${cells}</row></sheetData></worksheet>`;
     const { content } = await nodeTemplate('en');
     const zip = new PizZip(content);
     zip.file('xl/worksheets/sheet1.xml', sheet(`<c r='${cell}' t="n"><v>1</v></c>`));
@@ -132,7 +132,7 @@ test.each(['XFD1048576', 'A1048576', 'XFD1', '&#88;FD9'])(
   },
 );
 
-test('archives with very many files, and other files, are refused', async () => {
+test('archives with too many entries, oversized files and non-workbooks are refused', async () => {
   const many = Array.from({ length: 300 }, (_, i) => ({ path: `f${i}`, content: new Uint8Array(1) }));
   expect(await refusal(await zipOf(many, undefined, signal))).toBe('import.too-large');
   expect(await refusal(new Uint8Array(5_000_000))).toBe('import.too-large');

@@ -1,8 +1,8 @@
 import writeWorkbook from 'write-excel-file/node';
 import type { Sheet } from '../../../../shared/contract/documents.ts';
 
-/** The widest column, in characters. */
-const widest = 48;
+/** In characters. */
+const maxColumnWidth = 48;
 
 const pageSetup =
   '<printOptions gridLines="1"/><pageMargins left="0.5" right="0.5" top="0.6" bottom="0.7" header="0.3" footer="0.3"/>' +
@@ -13,7 +13,7 @@ const withPageSetup = (sheet: string): string =>
     .replace(/<worksheet[^>]*>/, '$&<sheetPr><pageSetUpPr fitToPage="1"/></sheetPr>')
     .replace(/<drawing |<\/worksheet>/, (next) => pageSetup + next);
 
-/** Options for a workbook whose sheets print on A4 across, one page wide, with page numbers. */
+/** Options for a workbook whose sheets print on landscape A4, one page wide, with page numbers. */
 export const onePageWide = {
   features: [{ files: { transform: { 'xl/worksheets/sheet{id}.xml': { transform: withPageSetup } } } }],
 };
@@ -29,12 +29,15 @@ export const workbookOf = (sheets: readonly Sheet[]): Promise<Buffer> =>
           row.map((value) =>
             typeof value === 'number'
               ? ({ value, type: Number } as const)
-              : ({ value, type: String, wrap: value.length > widest, alignVertical: 'top' } as const),
+              : ({ value, type: String, wrap: value.length > maxColumnWidth, alignVertical: 'top' } as const),
           ),
         ),
       ],
-      columns: head.map((name, at) => ({
-        width: Math.min(widest, Math.max(...[name, ...rows.map((row) => String(row[at] ?? ''))].map(({ length }) => length)) + 3),
+      columns: head.map((name, index) => ({
+        width: Math.min(
+          maxColumnWidth,
+          Math.max(...[name, ...rows.map((row) => String(row[index] ?? ''))].map(({ length }) => length)) + 3,
+        ),
       })),
       stickyRowsCount: 1,
     })),

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { paperSpec, siteOf } from '../../../../shared/reports/classic/site.fixture.ts';
 import { writeClassic } from './classic.ts';
 
-/** A login that a shell would run, if it were not quoted. The schema allows it. */
+/** A user name that a shell would execute if it were not quoted. The schema allows it. */
 const login = "o'ps$(reboot)`reboot`;reboot";
 const { spec } = siteOf(paperSpec.replace('user: ops', `user: ${JSON.stringify(login)}`));
 let folder: string;
@@ -18,7 +18,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true }));
 
-test('a master has the certificates under the names of the procedure, and nobody else can read the keys', () => {
+test('writes a master’s certificates under the classic file names, with keys readable only by the owner', () => {
   const pki = join(written, 'hosts/master02/etc/kubernetes/pki');
   const ca = new X509Certificate(readFileSync(join(pki, 'etcd/ca.pem')));
   for (const name of ['server', 'peer', 'client'])
@@ -29,21 +29,21 @@ test('a master has the certificates under the names of the procedure, and nobody
   expect(modeOf('etcd')).toBe('700');
 });
 
-test('all masters have the same CA, so that they become one cluster', () => {
+test('gives all masters the same CA', () => {
   const caOf = (master: string) => readFileSync(join(written, `hosts/${master}/etc/kubernetes/pki/ca.key`), 'utf8');
   expect(caOf('master03')).toBe(caOf('master01'));
 });
 
-test('a folder with files is refused', async () => {
+test('refuses a directory that is not empty', async () => {
   await expect(writeClassic(spec, written, new Date())).rejects.toThrow('export.not-empty');
 });
 
-test('the script is valid, and passes every login on as it is', () => {
-  const [script, programs] = [join(written, 'procedure.sh'), join(folder, 'bin')];
+test('writes a valid shell script that passes the user name to ssh unchanged', () => {
+  const [script, binDirectory] = [join(written, 'procedure.sh'), join(folder, 'bin')];
   execFileSync('sh', ['-n', script]);
-  mkdirSync(programs);
-  writeFileSync(join(programs, 'ssh'), '#!/bin/sh\ncat >/dev/null\nprintf "%s\\n" "$4"\n', { mode: 0o755 });
-  const env = { PATH: `${programs}:${process.env['PATH'] ?? ''}` };
+  mkdirSync(binDirectory);
+  writeFileSync(join(binDirectory, 'ssh'), '#!/bin/sh\ncat >/dev/null\nprintf "%s\\n" "$4"\n', { mode: 0o755 });
+  const env = { PATH: `${binDirectory}:${process.env['PATH'] ?? ''}` };
   const out = execFileSync(script, ['1', '2'], { env, encoding: 'utf8', stdio: ['ignore', 'pipe', 'ignore'] });
   expect(new Set(out.trim().split('\n'))).toEqual(new Set([login]));
 });

@@ -13,23 +13,23 @@ import { ensurePki } from '../../secrets/pki/cluster-pki.ts';
 import { render } from '../../resources/documents.ts';
 
 /**
- * Writes the procedure of 2018 for the nodes of a spec, with new CAs and certificates, into a directory that must be empty or not exist.
+ * Writes the classic (2018) manual procedure for a spec, with new CAs and certificates, into an empty or new directory.
  * @returns its absolute path
  * @throws {ProblemError} `spec.choice`, `export.not-empty`, `export.unwritable`
  */
-export async function writeClassic(spec: ClusterSpec, to: string, clock: Date): Promise<string> {
+export async function writeClassic(spec: ClusterSpec, to: string, now: Date): Promise<string> {
   const directory = resolve(to);
   const site = classicSite(spec);
   const leaves = leavesOf(site).flatMap((leaf) => (leaf.group === 'etcd' ? [{ ...leaf, anew: 'in-time' as const }] : []));
-  // kubeadm 1.10 takes a key for service accounts only if it is RSA
+  // kubeadm 1.10 accepts only RSA keys for service accounts
   const policy = { ...defaultPolicy, validity: spec.certificates.validity };
   const unwritable = (error: unknown) =>
     Promise.reject(new ProblemError(problem('export.unwritable', { path: directory, reason: reasonOf(error) })));
   await mkdir(directory, { recursive: true, mode: 0o700 }).catch(unwritable);
-  const there = await readdir(directory).catch(unwritable);
-  if (there.length > 0) throw new ProblemError(problem('export.not-empty', { path: directory }));
+  const entries = await readdir(directory).catch(unwritable);
+  if (entries.length > 0) throw new ProblemError(problem('export.not-empty', { path: directory }));
 
-  const pki = await ensurePki(undefined, { clusterName: spec.name, endpoint: endpointUrl(spec), leaves, policy }, clock);
+  const pki = await ensurePki(undefined, { clusterName: spec.name, endpoint: endpointUrl(spec), leaves, policy }, now);
   const resolveDeferred = materialOf({ pki: () => pki });
   for (const { path, mode, content } of classicDocuments(site)) {
     const file = join(directory, path);

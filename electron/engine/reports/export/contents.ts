@@ -36,7 +36,7 @@ export interface Material {
 export async function contentsOf(workspace: Workspace, material: Material): Promise<ArchiveFile[]> {
   const { spec, report, certificates, secrets, passphrase } = material;
   const cluster = unsurveyed(spec);
-  const classic = trees('etcd-pem', paperLayout(cluster), certificates, secrets);
+  const classic = layoutFiles('etcd-pem', paperLayout(cluster), certificates, secrets);
   const admin = secrets === undefined ? [] : adminFiles(report.cluster.endpoint, certificates, secrets, passphrase);
   const readme = {
     cluster: spec.name,
@@ -47,50 +47,50 @@ export async function contentsOf(workspace: Workspace, material: Material): Prom
     classic: classic.length > 0,
   };
   const files = [
-    text('README.en.md', readmeText(readme, 'en')),
-    text('README.zh.md', readmeText(readme, 'zh')),
-    ...reportFiles(report).map(([path, content]) => text(path, content)),
+    textFile('README.en.md', readmeText(readme, 'en')),
+    textFile('README.zh.md', readmeText(readme, 'zh')),
+    ...reportFiles(report).map(([path, content]) => textFile(path, content)),
     ...powerSheets(spec, report.practice === true).map(([path, content]) => ({ path, content: Buffer.from(content) })),
-    text('cluster.yaml', await workspace.readSpec()),
-    ...trees('kubeadm', kubeadmLayout(cluster), certificates, secrets),
+    textFile('cluster.yaml', await workspace.readSpec()),
+    ...layoutFiles('kubeadm', kubeadmLayout(cluster), certificates, secrets),
     ...classic,
     ...admin,
     ...(secrets === undefined
       ? []
-      : values({ ...certificates, ...secrets, ...(await joinsByHand(spec, { certificates, secrets })) })),
-    ...(await filesBelow(join(workspace.exports, 'hosts'), 'hosts')),
-    ...(await journals(workspace)),
+      : valueFiles({ ...certificates, ...secrets, ...(await manualJoinCredentials(spec, { certificates, secrets })) })),
+    ...(await readFilesBelow(join(workspace.exports, 'hosts'), 'hosts')),
+    ...(await readJournals(workspace)),
   ].sort((a, b) => (a.path < b.path ? -1 : 1));
   const sums = files.map(({ path, content }) => `${createHash('sha256').update(content).digest('hex')}  ${path}\n`);
-  return [...files, text('SHA256SUMS', sums.join(''))];
+  return [...files, textFile('SHA256SUMS', sums.join(''))];
 }
 
-const text = (path: string, content: string): ArchiveFile => ({ path, content: Buffer.from(content) });
+const textFile = (path: string, content: string): ArchiveFile => ({ path, content: Buffer.from(content) });
 
-/** The certificate files of a layout that the workspace keeps, each below its node's name. */
-const trees = (
+/** The files of a certificate layout that the workspace has, in one directory per node. */
+const layoutFiles = (
   root: string,
   layout: readonly LayoutFile[],
   certificates: Readonly<Record<string, string>>,
   secrets: Readonly<Record<string, string>> | undefined,
 ): ArchiveFile[] =>
-  layout.flatMap(({ host, path, of }) => {
-    const content = 'certificate' in of ? certificates[of.certificate] : secrets?.[of.secret];
-    return content === undefined ? [] : [text(`${root}/${host}${path}`, content)];
+  layout.flatMap(({ host, path, of: source }) => {
+    const content = 'certificate' in source ? certificates[source.certificate] : secrets?.[source.secret];
+    return content === undefined ? [] : [textFile(`${root}/${host}${path}`, content)];
   });
 
 /** The files that the plan's shell script refers to (`runbookShell`). */
-const values = (kept: Readonly<Record<string, string>>): ArchiveFile[] =>
-  Object.entries(kept).map(([name, content]) => text(`values/${name}`, content));
+const valueFiles = (contents: Readonly<Record<string, string>>): ArchiveFile[] =>
+  Object.entries(contents).map(([name, content]) => textFile(`values/${name}`, content));
 
 /**
- * Join credentials for whoever runs the script by hand, valid for a day; all nodes have the same. None if the workspace no longer has the CA's
- * key.
+ * Join credentials for running the script manually: the same for all nodes, valid for a day. Empty if the workspace no longer
+ * has the CA's key.
  */
-async function joinsByHand(spec: ClusterSpec, pki: ClusterPki): Promise<Readonly<Record<string, string>>> {
+async function manualJoinCredentials(spec: ClusterSpec, pki: ClusterPki): Promise<Readonly<Record<string, string>>> {
   if (pki.secrets[pkiNames.kubernetesAuthority.key] === undefined) return {};
   const credential = await joinCredential(pki, spec, joiningByHand, new Date()).catch((error: unknown) => {
-    // a CA that has expired signs nothing any more, and is exported all the same
+    // an expired CA cannot sign, but must still be exported
     if (error instanceof ProblemError) return undefined;
     throw error;
   });
@@ -109,7 +109,7 @@ function adminFiles(
   const [certificate, key] = [certificates[admin.certificate], secrets[admin.key]];
   const authority = certificates[kubernetesAuthority.certificate];
   return [
-    ...(kubeconfig === undefined ? [] : [text('kubeconfig/admin.conf', withServer(kubeconfig, endpoint))]),
+    ...(kubeconfig === undefined ? [] : [textFile('kubeconfig/admin.conf', withServer(kubeconfig, endpoint))]),
     ...(passphrase === undefined || certificate === undefined || key === undefined
       ? []
       : [
@@ -121,7 +121,7 @@ function adminFiles(
   ];
 }
 
-const journals = async (workspace: Workspace): Promise<ArchiveFile[]> => {
+const readJournals = async (workspace: Workspace): Promise<ArchiveFile[]> => {
   const read = (await workspace.runs()).map(async (run): Promise<ArchiveFile[]> => {
     const content = await readPlain(workspace.journalOf(run));
     if (content === undefined) return [];
@@ -133,7 +133,7 @@ const journals = async (workspace: Workspace): Promise<ArchiveFile[]> => {
 };
 
 /** The regular files below a directory; links and missing files are left out. */
-async function filesBelow(directory: string, root: string): Promise<ArchiveFile[]> {
+async function readFilesBelow(directory: string, root: string): Promise<ArchiveFile[]> {
   const entries = await readdir(directory, { recursive: true, withFileTypes: true }).catch((error: unknown) => {
     if (codeOf(error) === 'ENOENT') return [];
     throw unusable(directory, error);

@@ -28,7 +28,7 @@ let workspace: Workspace;
 /** A workspace after a deployment. */
 beforeAll(async () => {
   const parsed = parseSpec(yaml);
-  if (!('spec' in parsed)) throw new Error('the example is sound');
+  if (!('spec' in parsed)) throw new Error('the example is valid');
   spec = parsed.spec;
   dir = await mkdtemp(join(tmpdir(), 'barque-export-'));
   workspace = await createWorkspace(join(dir, 'demo.barque'), spec.name, { spec: yaml });
@@ -54,7 +54,7 @@ beforeAll(async () => {
 });
 afterAll(() => rm(dir, { recursive: true }));
 
-async function filesOf(path: string, password?: string): Promise<Map<string, string>> {
+async function unzip(path: string, password?: string): Promise<Map<string, string>> {
   const reader = new ZipReader(new Uint8ArrayReader(await readFile(path)), password === undefined ? {} : { password });
   const files = new Map<string, string>();
   for (const entry of await reader.getEntries()) {
@@ -63,15 +63,15 @@ async function filesOf(path: string, password?: string): Promise<Map<string, str
   }
   return files;
 }
-const exported = (request: { keys: boolean; passphrase?: string }, name = 'out.zip') =>
+const runExport = (request: { keys: boolean; passphrase?: string }, name = 'out.zip') =>
   exportCluster(workspace, spec, { ...request, health: healthy, to: join(dir, name) }, signal);
 
 describe('an export', () => {
   test('without keys has no private key, but everything else', async () => {
-    const { path, size } = await exported({ keys: false });
+    const { path, size } = await runExport({ keys: false });
     expect((await stat(path)).mode & 0o777).toBe(0o600);
     expect((await stat(path)).size).toBe(size);
-    const files = await filesOf(path);
+    const files = await unzip(path);
     for (const [name, content] of files) expect(content, name).not.toMatch(/PRIVATE KEY|client-key-data|a password/);
     const [master = ''] = spec.nodes.map((node) => node.name);
     for (const name of [
@@ -88,7 +88,7 @@ describe('an export', () => {
       ],
       `kubeadm/${master}/etc/kubernetes/pki/ca.crt`,
       `kubeadm/${master}/etc/kubernetes/pki/etcd/server.crt`,
-      ...['ca', 'client', 'server', 'peer'].map((one) => `etcd-pem/${master}/etc/kubernetes/pki/etcd/${one}.pem`),
+      ...['ca', 'client', 'server', 'peer'].map((kind) => `etcd-pem/${master}/etc/kubernetes/pki/etcd/${kind}.pem`),
       'hosts/m1/etc/hosts',
     ])
       expect([...files.keys()]).toContain(name);
@@ -96,14 +96,14 @@ describe('an export', () => {
     expect(files.get('cluster.yaml')).toBe(Buffer.from(yaml).toString('latin1'));
   });
 
-  // one with keys also has credentials for joining, which are valid for a day
+  // an export with keys also has freshly issued join credentials, so its bytes differ
   test('without keys has the same bytes for the same workspace', async () => {
-    const bytes = async (name: string) => readFile((await exported({ keys: false }, name)).path);
+    const bytes = async (name: string) => readFile((await runExport({ keys: false }, name)).path);
     expect((await bytes('one.zip')).equals(await bytes('two.zip'))).toBe(true);
   });
 
-  test('with keys has those of the CAs and the administrator, but never the operator’s passwords', async () => {
-    const files = await filesOf((await exported({ keys: true })).path);
+  test('with keys has the CA and admin keys, but never the operator’s passwords', async () => {
+    const files = await unzip((await runExport({ keys: true })).path);
     const [master = ''] = spec.nodes.map((node) => node.name);
     expect(files.get(`kubeadm/${master}/etc/kubernetes/pki/ca.key`)).toContain('PRIVATE KEY');
     expect(files.get(`etcd-pem/${master}/etc/kubernetes/pki/etcd/server-key.pem`)).toContain('PRIVATE KEY');
@@ -114,18 +114,18 @@ describe('an export', () => {
   });
 
   test('with keys has exactly the files that the plan’s script refers to', async () => {
-    const files = await filesOf((await exported({ keys: true })).path);
+    const files = await unzip((await runExport({ keys: true })).path);
     const { certificates, secrets } = (await savedMaterial(workspace)) ?? {};
-    const kept = Object.entries({ ...certificates, ...secrets }).map(([name, content]) => [`values/${name}`, content]);
+    const stored = Object.entries({ ...certificates, ...secrets }).map(([name, content]) => [`values/${name}`, content]);
     const inValues = [...files].filter(([name]) => name.startsWith('values/'));
-    expect(inValues.filter(([name]) => !name.startsWith('values/join.'))).toEqual(kept.sort());
-    // whoever runs the script by hand needs them
+    expect(inValues.filter(([name]) => !name.startsWith('values/join.'))).toEqual(stored.sort());
+    // needed to run the script manually
     for (const { name } of spec.nodes) expect(files.get(`values/join.${name}.conf`)).toContain('client-certificate-data');
-    expect(kept.length).toBeGreaterThan(20);
+    expect(stored.length).toBeGreaterThan(20);
   });
 
   test('lists the checksum of every file except the list itself', async () => {
-    const files = await filesOf((await exported({ keys: true })).path);
+    const files = await unzip((await runExport({ keys: true })).path);
     const listed = new Map(
       (files.get('SHA256SUMS') ?? '')
         .trimEnd()
@@ -142,44 +142,44 @@ describe('an export', () => {
   });
 
   test('with a passphrase can be opened only with it, and includes the administrator’s PKCS#12 file', async () => {
-    const { path } = await exported({ keys: true, passphrase: 'three masts' }, 'sealed.zip');
-    expect((await filesOf(path, 'three masts')).has('kubeconfig/admin.p12')).toBe(true);
-    await expect(filesOf(path, 'other')).rejects.toThrow();
+    const { path } = await runExport({ keys: true, passphrase: 'three masts' }, 'sealed.zip');
+    expect((await unzip(path, 'three masts')).has('kubeconfig/admin.p12')).toBe(true);
+    await expect(unzip(path, 'other')).rejects.toThrow();
     expect((await readFile(path)).includes('PRIVATE KEY')).toBe(false);
   });
 
   test.each(['', 'short', '集群移交用的口令'])(
     'refuses a passphrase that is too weak or not portable: %j',
     async (passphrase) => {
-      await expect(exported({ keys: true, passphrase }, 'refused.zip')).rejects.toThrow('export.passphrase');
+      await expect(runExport({ keys: true, passphrase }, 'refused.zip')).rejects.toThrow('export.passphrase');
       await expect(stat(join(dir, 'refused.zip'))).rejects.toThrow('ENOENT');
     },
   );
 
-  test.each(['', join('no-such-folder', 'x.zip')])('to an impossible path is refused and leaves no file: %j', async (place) => {
+  test.each(['', join('no-such-folder', 'x.zip')])('to an unwritable path is refused and leaves no file: %j', async (target) => {
     const before = await readdir(dir);
-    await expect(exported({ keys: false }, place)).rejects.toThrow('export.unwritable');
+    await expect(runExport({ keys: false }, target)).rejects.toThrow('export.unwritable');
     expect(await readdir(dir)).toEqual(before);
   });
 
   test('with keys is refused if the vault lacks them or has those of another cluster', async () => {
     const vault = join(workspace.dir, 'vault.json');
-    const kept = await readFile(vault);
+    const stored = await readFile(vault);
     await rm(vault);
-    await expect(exported({ keys: true })).rejects.toThrow('pki.authority-unusable');
-    await writeFile(vault, kept, { mode: 0o600 });
+    await expect(runExport({ keys: true })).rejects.toThrow('pki.authority-unusable');
+    await writeFile(vault, stored, { mode: 0o600 });
     const { key } = pkiNames.kubernetesAuthority;
     const other = await workspace.vault.get(pkiNames.etcdAuthority.key);
     await workspace.vault.set(key, other ?? '');
-    await expect(exported({ keys: true })).rejects.toThrow('pki.authority-unusable');
+    await expect(runExport({ keys: true })).rejects.toThrow('pki.authority-unusable');
     await rm(vault);
-    await writeFile(vault, kept, { mode: 0o600 });
+    await writeFile(vault, stored, { mode: 0o600 });
   });
 
   test('works with a damaged journal, which the report mentions', async () => {
     const run = await workspace.newRun();
     await writeFile(workspace.journalOf(run), '{"at":1\n{"at":2}\n');
-    const files = await filesOf((await exported({ keys: false }, 'damaged.zip')).path);
+    const files = await unzip((await runExport({ keys: false }, 'damaged.zip')).path);
     expect(files.get('report.en.md')).toContain(`### ${run}\n\nThe journal of this run is damaged`);
     expect(files.has(`journals/${run}.jsonl`)).toBe(true);
     await rm(dirname(workspace.journalOf(run)), { recursive: true });
@@ -187,12 +187,12 @@ describe('an export', () => {
 
   test('reports damaged or missing certificates', async () => {
     const [name = ''] = (await readdir(workspace.pki)).filter((file) => /^pki\..*\.crt$/.test(file));
-    const kept = await readFile(join(workspace.pki, name));
-    await writeFile(join(workspace.pki, name), kept.subarray(0, 100));
-    await expect(exported({ keys: false })).rejects.toThrow('workspace.broken');
-    await writeFile(join(workspace.pki, name), kept);
+    const stored = await readFile(join(workspace.pki, name));
+    await writeFile(join(workspace.pki, name), stored.subarray(0, 100));
+    await expect(runExport({ keys: false })).rejects.toThrow('workspace.broken');
+    await writeFile(join(workspace.pki, name), stored);
     await rename(workspace.pki, join(dir, 'elsewhere'));
-    await expect(exported({ keys: false })).rejects.toThrow('workspace.unusable');
+    await expect(runExport({ keys: false })).rejects.toThrow('workspace.unusable');
     await rename(join(dir, 'elsewhere'), workspace.pki);
   });
 
@@ -205,12 +205,12 @@ describe('an export', () => {
   });
 });
 
-describe('the summary of a hand-over', () => {
-  test('has the nodes’ addresses inside the cluster, not those for SSH', async () => {
+describe('the handover summary', () => {
+  test('lists the node IPs, not the SSH addresses', async () => {
     const [first, ...rest] = spec.nodes;
     if (first === undefined) throw new Error('the example has nodes');
-    const behind: ClusterSpec = { ...spec, nodes: [{ ...first, address: '192.0.2.1', nodeAddress: '10.0.0.99' }, ...rest] };
-    const { nodes } = await handOverSummary(workspace, behind, healthy, 'en', signal);
+    const behindNat: ClusterSpec = { ...spec, nodes: [{ ...first, address: '192.0.2.1', nodeAddress: '10.0.0.99' }, ...rest] };
+    const { nodes } = await handOverSummary(workspace, behindNat, healthy, 'en', signal);
     expect(nodes.map(({ address }) => address)).toEqual(['10.0.0.99', ...rest.map((node) => node.nodeAddress ?? node.address)]);
   });
 
@@ -223,11 +223,11 @@ describe('the summary of a hand-over', () => {
     expect(await readFile(join(workspace.exports, 'report.zh.md'), 'utf8')).toContain('barque certs renew');
     expect(summary.report).toContain('## 证书');
     expect(summary.report).not.toContain('barque certs');
-    const of = (name: string) => summary.certificates.find((certificate) => certificate.name === name);
-    expect(of('pki.kubernetes-ca.crt')).toMatchObject({ authority: true, subject: 'CN=kubernetes' });
+    const findCertificate = (name: string) => summary.certificates.find((certificate) => certificate.name === name);
+    expect(findCertificate('pki.kubernetes-ca.crt')).toMatchObject({ authority: true, subject: 'CN=kubernetes' });
     const [master = ''] = spec.nodes.map((node) => node.name);
-    expect(of(`pki.etcd.${master}.server.crt`)).toMatchObject({ authority: false, host: master });
-    expect(of('pki.etcd.client.crt')).not.toHaveProperty('host');
+    expect(findCertificate(`pki.etcd.${master}.server.crt`)).toMatchObject({ authority: false, host: master });
+    expect(findCertificate('pki.etcd.client.crt')).not.toHaveProperty('host');
     expect(summary.certificates.map((certificate) => certificate.name).join()).not.toContain('join');
   });
 });

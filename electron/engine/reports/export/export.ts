@@ -20,13 +20,12 @@ export interface ExportRequest {
   readonly keys: boolean;
   /** Encrypts every file in it. */
   readonly passphrase?: string | undefined;
-  /** The check that was just made for it. */
+  /** The health check that was just run for this export. */
   readonly health: PresentHealth;
 }
 
 /**
- * Writes everything that the operator takes away into one zip with mode 0600. Contacts no host, and opens the vault only for
- * private keys.
+ * Writes all handover files into one zip with mode 0600. Contacts no host, and opens the vault only for private keys.
  * @throws {ProblemError} `export.passphrase`, `export.unwritable`, `pki.authority-unusable`, `certificates.none`, `workspace.*`,
  * `secrets.*`
  */

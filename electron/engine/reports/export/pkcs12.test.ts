@@ -37,12 +37,12 @@ describe.each(Object.entries(keys))('PKCS#12 with a key of %s', (_, newKey) => {
   });
 
   test('marks the certificate that belongs to the key', () => {
-    const own = openssl(['pkcs12', '-passin', 'pass:pass phrase é', '-clcerts', '-nokeys'], file);
-    expect(own.match(/BEGIN CERTIFICATE/g)).toHaveLength(1);
-    expect(own).toContain('admin');
+    const clientCerts = openssl(['pkcs12', '-passin', 'pass:pass phrase é', '-clcerts', '-nokeys'], file);
+    expect(clientCerts.match(/BEGIN CERTIFICATE/g)).toHaveLength(1);
+    expect(clientCerts).toContain('admin');
   });
 
-  test('is not opened with another passphrase, nor after a change', () => {
+  test('cannot be opened with a wrong passphrase or after tampering', () => {
     expect(() => openssl(['pkcs12', '-passin', 'pass:other', '-nodes'], file)).toThrow(/mac verify|Mac verify/i);
     const damaged = Buffer.from(file);
     const middle = damaged.length >> 1;

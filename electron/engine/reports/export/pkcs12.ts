@@ -11,7 +11,7 @@ const certificateBag = oid('1.2.840.113549.1.12.10.1.3');
 const x509Certificate = oid('1.2.840.113549.1.9.22.1');
 const sha256 = sequence(oid('2.16.840.1.101.3.4.2.1'), nothing);
 
-/** The iterations of the key derivation, for the key's encryption (OpenSSL's default) and for the integrity code. */
+/** The key derivation iterations, for the key's encryption (OpenSSL's default) and for the MAC. */
 const iterations = 2048;
 /** The id of the integrity key among RFC 7292's derived values (appendix B.3). */
 const integrityKey = 3;
@@ -35,8 +35,8 @@ export function pkcs12({ certificate, key }: KeyedCertificate, chain: readonly s
   ];
   const authenticatedSafe = encode(sequence(contentInfo(encode(sequence(...bags)))));
   const salt = randomBytes(16);
-  const code = createHmac('sha256', deriveKey(passphrase, salt)).update(authenticatedSafe).digest();
-  const integrity = sequence(sequence(sha256, octets(code)), octets(salt), number(iterations));
+  const mac = createHmac('sha256', deriveKey(passphrase, salt)).update(authenticatedSafe).digest();
+  const integrity = sequence(sequence(sha256, octets(mac)), octets(salt), number(iterations));
   return encode(sequence(integer(Uint8Array.of(3)), contentInfo(authenticatedSafe), integrity));
 }
 

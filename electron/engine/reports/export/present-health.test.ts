@@ -18,12 +18,12 @@ beforeEach(async () => {
 });
 afterEach(() => rm(folder, { recursive: true }));
 
-test('no host is asked before a deployment has finished', async () => {
+test('queries no host before a deployment has finished', async () => {
   const source = { ...hanging, status: () => expect.unreachable() };
   expect(await presentHealth(workspace, source, signal)).toMatchObject({ obstacles: [{ code: 'document.not-deployed' }] });
 });
 
-test('a check that never ends is given up, but a cancel is no result', async () => {
+test('reports a timeout for a health check that hangs, and throws on cancellation', async () => {
   await saveRecord(workspace.dir, recordFor(specOf()));
   expect(await presentHealth(workspace, hanging, signal)).toMatchObject({ obstacles: [{ code: 'document.check-timeout' }] });
   await expect(presentHealth(workspace, { ...hanging, seconds: 60 }, AbortSignal.abort())).rejects.toThrow('aborted');

@@ -8,7 +8,7 @@ import { checkSummary, saveLastCheck } from '../../workspace/last-check.ts';
 import { isFromEarlier, readRecord } from '../../workspace/record.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 
-/** How long a document waits for the health check, in seconds. Hosts that are off are waited for 32 at a time. */
+/** How long a document waits for the health check. Unreachable hosts time out in batches of 32. */
 export const checkSeconds = ({ nodes }: Pick<ClusterSpec, 'nodes'>, timeoutFactor = 1): number =>
   Math.ceil(60 + nodes.length / 2) * timeoutFactor;
 
@@ -18,31 +18,31 @@ export interface HealthSource {
   readonly seconds: number;
 }
 
-/** Checks a cluster for a document. Whatever prevents that is part of the result. @throws the signal's reason */
+/** Runs the health check for a document. Problems that prevent it are returned as `obstacles`. @throws the signal's reason */
 export async function presentHealth(
   workspace: Workspace,
-  { status: ask, hide, seconds }: HealthSource,
+  { status: readStatus, hide, seconds }: HealthSource,
   signal: AbortSignal,
 ): Promise<PresentHealth> {
   const at = Date.now();
   const timeout = AbortSignal.timeout(seconds * 1000);
-  const limited = AbortSignal.any([signal, timeout]);
+  const abort = AbortSignal.any([signal, timeout]);
   const notDeployed = { at, obstacles: [problem('document.not-deployed', {})] };
   try {
     const record = await readRecord(workspace.dir);
     if (record ? record.stage !== 'standing' : !(await isFromEarlier(workspace.dir))) return notDeployed;
-    const status = await orAborted(ask(limited), limited);
+    const status = await orAborted(readStatus(abort), abort);
     await saveLastCheck(workspace, status);
     const { health, hosts, problems } = status;
     if (!hosts.some(({ reached }) => reached))
-      return { at, obstacles: [problem('document.no-host', {}), ...problems.map((one) => maskProblem(one, hide))] };
+      return { at, obstacles: [problem('document.no-host', {}), ...problems.map((cause) => maskProblem(cause, hide))] };
     if (health === undefined) return notDeployed;
-    const findings = health.findings.map((one) => ({ ...one, problem: maskProblem(one.problem, hide) }));
+    const findings = health.findings.map((finding) => ({ ...finding, problem: maskProblem(finding.problem, hide) }));
     return { at: status.at, report: { ...health, findings }, nodes: checkSummary(status)?.nodes };
   } catch (error) {
     signal.throwIfAborted();
     if (timeout.aborted) return { at, obstacles: [problem('document.check-timeout', { seconds })] };
-    if (error instanceof ProblemError) return { at, obstacles: error.problems.map((one) => maskProblem(one, hide)) };
+    if (error instanceof ProblemError) return { at, obstacles: error.problems.map((cause) => maskProblem(cause, hide)) };
     throw error;
   }
 }

@@ -29,7 +29,7 @@ import { type RunName, runNameOf } from '../../../../shared/operations/requests.
 import { readProject } from '../../workspace/project.ts';
 import { endpointHostAddress, endpointHostRows } from '../../../../shared/spec/endpoint-hosts.ts';
 
-/** The content of a cluster's report, from a health check that was just made and from its workspace. The vault stays locked. */
+/** Gathers a cluster's report from a fresh health check and the workspace. The vault stays locked. */
 export async function gatherReport(
   workspace: Workspace,
   spec: ClusterSpec,
@@ -43,17 +43,17 @@ export async function gatherReport(
   const unreadable: string[] = [];
   const operations = new Map<string, RunName>();
   for (const run of await workspace.runs()) {
-    const asked = await readRunRequest(workspace, run).catch(() => undefined);
-    if (asked) operations.set(run, runNameOf(asked));
+    const runRequest = await readRunRequest(workspace, run).catch(() => undefined);
+    if (runRequest) operations.set(run, runNameOf(runRequest));
     const state = await runState(workspace, run, signal).catch((error: unknown) => {
-      // damaged old journals must not prevent a hand-over
+      // damaged old journals must not prevent a handover
       if (error instanceof ProblemError && error.problems[0].code === 'run.journal-broken') return undefined;
       throw error;
     });
     if (state === undefined) unreadable.push(run);
     else if (state.startedAt !== undefined) runs.push(state);
   }
-  const hardware = await hardwareIn(workspace, spec, runs);
+  const hardware = await collectHardware(workspace, spec, runs);
   const now = new Date();
   return {
     made: { at: now.getTime(), offset: -now.getTimezoneOffset() },
@@ -84,41 +84,43 @@ export async function gatherReport(
       address: endpointHostAddress(row),
       roles: [spec.endpoint.kind],
     })),
-    versions: await versionsOf(request?.bundle, spec, signal),
+    versions: await readVersions(request?.bundle, spec, signal),
     certificates: summariesOf(spec, await savedCertificates(workspace)),
     runs,
     unreadable,
-    checked: await checksIn(workspace, runs),
-    tested: await testsIn(workspace, runs),
+    checked: await findPreflightResults(workspace, runs),
+    tested: await collectTests(workspace, runs),
     owner: await readOwner(workspace.dir),
-    accepted: await acceptedIn(workspace),
+    accepted: await collectAcceptances(workspace),
+    // the connectivity checks
     xrays: await readConnectivityChecks(workspace.dir),
     scan: await readScan(workspace.dir),
     erasure: erased && { at: erased.at, by: erased.by, erased: [...erased.secrets, ...erased.files] },
   };
 }
 
-const digestOf = async (path: string): Promise<string> =>
+const hashFile = async (path: string): Promise<string> =>
   createHash('sha256')
     .update((await readPlain(path)) ?? '')
     .digest('hex');
 
-/** The checks before nodes last joined, or else the latest: many of them leave out nodes that are in the cluster already. */
-async function checksIn(workspace: Workspace, runs: readonly RunState[]): Promise<Report['checked']> {
+/** The preflight results of the last run in which nodes joined, or else the latest: many checks skip existing nodes. */
+async function findPreflightResults(workspace: Workspace, runs: readonly RunState[]): Promise<Report['checked']> {
   const titles = [core.init.title, core.join.title];
-  const joining = runs.filter(({ steps }) =>
+  const joinRuns = runs.filter(({ steps }) =>
     [...steps].some(({ title, status }) => titles.includes(title) && status === 'changed'),
   );
-  // an apply that was only a repair has made no preflight checks
-  for (const { run } of [...runs.filter((one) => !isRepair(one)), ...joining].reverse()) {
-    const kept = await readChecks(workspace, run);
-    if (kept) return { run, checks: kept.checks, findings: kept.findings, digest: await digestOf(checksFileOf(workspace, run)) };
+  // an apply that only repaired ran no preflight checks
+  for (const { run } of [...runs.filter((state) => !isRepair(state)), ...joinRuns].reverse()) {
+    const saved = await readChecks(workspace, run);
+    if (saved)
+      return { run, checks: saved.checks, findings: saved.findings, digest: await hashFile(checksFileOf(workspace, run)) };
   }
   return undefined;
 }
 
-/** Each node as it was last seen: one that is unreachable is not in the latest run. */
-async function hardwareIn(workspace: Workspace, { nodes }: ClusterSpec, runs: readonly RunState[]) {
+/** The latest known hardware of each node; an unreachable node is missing from the latest run. */
+async function collectHardware(workspace: Workspace, { nodes }: ClusterSpec, runs: readonly RunState[]) {
   const hardware = new Map<string, Report['nodes'][number]['hardware']>();
   for (const { run } of runs.toReversed()) {
     for (const { name, facts } of (await readChecks(workspace, run))?.hosts ?? [])
@@ -128,29 +130,29 @@ async function hardwareIn(workspace: Workspace, { nodes }: ClusterSpec, runs: re
   return hardware;
 }
 
-async function testsIn(workspace: Workspace, runs: readonly RunState[]): Promise<Tested[]> {
+async function collectTests(workspace: Workspace, runs: readonly RunState[]): Promise<Tested[]> {
   const tests = testsOf(finishingRun(runs), runs);
   const digests = new Map<string, string>();
-  for (const { run } of tests) if (!digests.has(run)) digests.set(run, await digestOf(workspace.journalOf(run)));
+  for (const { run } of tests) if (!digests.has(run)) digests.set(run, await hashFile(workspace.journalOf(run)));
   return tests.map((test) => ({ ...test, digest: digests.get(test.run) ?? '' }));
 }
 
-const taken = z.array(z.looseObject({ acceptance, finding: finding.optional().catch(undefined) }));
+const acceptedFile = z.array(z.looseObject({ acceptance, finding: finding.optional().catch(undefined) }));
 
-/** What was accepted in any run, the latest reason of each; a later package does not undo it. */
-async function acceptedIn(workspace: Workspace): Promise<Report['accepted']> {
-  const found = new Map<string, Accepted>();
+/** The findings accepted in any run, each with its latest reason; they stay listed after a change of bundle. */
+async function collectAcceptances(workspace: Workspace): Promise<Report['accepted']> {
+  const latest = new Map<string, Accepted>();
   for (const run of await workspace.runs())
-    for (const { acceptance: one, finding: about } of (await readOwnJson(
+    for (const { acceptance: accepted, finding: acceptedFinding } of (await readOwnJson(
       join(workspace.dir, 'runs', run, 'accepted.json'),
-      taken,
+      acceptedFile,
     )) ?? [])
-      found.set(`${one.code} ${one.host ?? ''}`, { ...one, problem: about?.problem });
-  return [...found.values()];
+      latest.set(`${accepted.code} ${accepted.host ?? ''}`, { ...accepted, problem: acceptedFinding?.problem });
+  return [...latest.values()];
 }
 
-/** The parts of the latest bundle that the cluster uses; if the bundle is gone, what the spec says about versions. */
-async function versionsOf(dir: string | undefined, spec: ClusterSpec, signal: AbortSignal): Promise<Report['versions']> {
+/** The versions of the latest bundle's parts that the cluster uses; only the Kubernetes version if the bundle is gone. */
+async function readVersions(dir: string | undefined, spec: ClusterSpec, signal: AbortSignal): Promise<Report['versions']> {
   const kubernetes = { name: 'Kubernetes', version: spec.kubernetes.version };
   const bundle = dir === undefined ? undefined : await openBundle(dir, signal).catch(() => undefined);
   await bundle?.close();

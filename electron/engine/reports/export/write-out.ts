@@ -3,15 +3,15 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { makeDirectory, reasonOf, replaceFile, writeDurably } from '../../util/durable-file.ts';
 
 /**
- * Writes a file that only its owner can read: to the given path, or into the workspace's exports.
+ * Writes a file that only its owner can read, to `to` or else to `defaultPath` in the workspace's exports.
  * @returns its absolute path
  * @throws {ProblemError} `export.unwritable`, `workspace.unusable`
  */
-export async function writeOut(to: string | undefined, kept: string, content: Uint8Array): Promise<string> {
+export async function writeOut(to: string | undefined, defaultPath: string, content: Uint8Array): Promise<string> {
   if (to === undefined) {
-    await makeDirectory(dirname(kept));
-    await writeDurably(kept, content, 0o600);
-    return kept;
+    await makeDirectory(dirname(defaultPath));
+    await writeDurably(defaultPath, content, 0o600);
+    return defaultPath;
   }
   const path = resolve(to);
   await replaceFile(path, content, 0o600).catch((error: unknown) => {

@@ -36,7 +36,7 @@ describe('an archive', () => {
     expect(Buffer.from(one).equals(Buffer.from(two))).toBe(false);
   });
 
-  test('is not made if it is cancelled', async () => {
+  test('is not built after cancellation', async () => {
     await expect(zipOf(files, undefined, AbortSignal.abort())).rejects.toThrow('aborted');
   });
 });

@@ -7,7 +7,7 @@ export interface ArchiveFile {
 }
 
 /** The fixed time of every file, so that the same files give the same bytes. ZIP's earliest time is 1980, in local time. */
-const always = new Date(1980, 0, 1);
+const fixedDate = new Date(1980, 0, 1);
 /** Regular files that only their owner can read, on systems that support modes. */
 const ownerOnly = 0o100600;
 
@@ -24,7 +24,7 @@ export async function zipOf(
   configure({ useWebWorkers: false, useCompressionStream: false });
   const zip = new ZipWriter(new Uint8ArrayWriter(), {
     level: 9,
-    lastModDate: always,
+    lastModDate: fixedDate,
     extendedTimestamp: false,
     unixMode: ownerOnly,
     dataDescriptor: false,

@@ -8,9 +8,9 @@ import { sendNotification } from './send.ts';
 import { variantOf } from '../../../../shared/operations/requests.ts';
 
 /**
- * Tells the webhook of a cluster how a run ended, if it has one. Never fails and takes at most some seconds, so that nothing depends
- * on it. Must be called before the vault may lock itself again.
- * @returns why nothing was sent, if something should have been
+ * Reports the result of a run to the cluster's webhook, if it has one. Never throws and takes only seconds, so that nothing
+ * depends on it. Must be called before the vault may lock itself again.
+ * @returns the problems that prevented sending
  */
 export async function announceRun(
   workspace: Workspace,
@@ -30,8 +30,8 @@ export async function announceRun(
     const request = await readRunRequest(workspace, run);
     const [operation, variant] = [request?.operation ?? 'deploy', request && variantOf(request)];
     const { name: cluster } = workspace.cluster;
-    const news = { cluster, operation, variant, outcome, startedAt: ends.startedAt, finishedAt: at, problems };
-    await sendNotification(webhook, news, language, new AbortController().signal);
+    const notification = { cluster, operation, variant, outcome, startedAt: ends.startedAt, finishedAt: at, problems };
+    await sendNotification(webhook, notification, language, new AbortController().signal);
     return [];
   } catch (error) {
     return error instanceof ProblemError ? error.problems : [];

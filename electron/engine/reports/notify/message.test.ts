@@ -2,36 +2,40 @@ import { expect, test } from 'vitest';
 import { problem } from '../../../../shared/problems/problem.ts';
 import { bodyFor, notificationText, type RunNotification, serviceAt } from './message.ts';
 
-const lost = problem('ssh.connection-lost', { address: '10.0.0.13', reason: 'closed' }, { host: 'm3', evidence: ['a secret'] });
-const news: RunNotification = {
+const connectionLost = problem(
+  'ssh.connection-lost',
+  { address: '10.0.0.13', reason: 'closed' },
+  { host: 'm3', evidence: ['a secret'] },
+);
+const notification: RunNotification = {
   cluster: 'prod',
   operation: 'deploy',
   outcome: 'failed',
   startedAt: 0,
   finishedAt: 14 * 60_000,
-  problems: [lost, lost, lost, lost, lost],
+  problems: [connectionLost, connectionLost, connectionLost, connectionLost, connectionLost],
 };
 
-test('the end of a run is told in a few lines, with the first problems and their hosts', () => {
-  const [title, first, ...rest] = notificationText(news, 'en').split('\n');
+test('summarises a run in a few lines, with the first problems and their hosts', () => {
+  const [title, first, ...rest] = notificationText(notification, 'en').split('\n');
   expect(title).toBe('Barque · prod: The deployment stopped (took 14 min)');
   expect(first).toMatch(/^- m3: /);
   expect(rest.at(-1)).toBe('- and 2 more');
-  expect(notificationText({ ...news, outcome: 'success', problems: [] }, 'zh')).toBe(
+  expect(notificationText({ ...notification, outcome: 'success', problems: [] }, 'zh')).toBe(
     'Barque · prod: 集群部署完成 (用时 14 分钟)',
   );
 });
 
-test('each service gets the message in its own form, by the host of its address alone', () => {
-  const of = (address: string) => serviceAt(new URL(address));
-  expect(of('https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=1')).toBe('wecom');
-  expect(of('https://oapi.dingtalk.com/robot/send?access_token=1')).toBe('dingtalk');
-  expect(of('https://open.feishu.cn/open-apis/bot/v2/hook/1')).toBe('feishu');
-  expect(of('https://example.com/open.feishu.cn')).toBe('json');
-  expect(of('https://evil-open.feishu.cn.example.com/')).toBe('json');
-  expect(bodyFor('wecom', 'text', news)).toEqual({ msgtype: 'text', text: { content: 'text' } });
-  expect(bodyFor('feishu', 'text', news)).toEqual({ msg_type: 'text', content: { text: 'text' } });
-  const json = JSON.stringify(bodyFor('json', 'text', news));
+test('detects the service from the webhook’s hostname alone, and uses its message format', () => {
+  const detect = (address: string) => serviceAt(new URL(address));
+  expect(detect('https://qyapi.weixin.qq.com/cgi-bin/webhook/send?key=1')).toBe('wecom');
+  expect(detect('https://oapi.dingtalk.com/robot/send?access_token=1')).toBe('dingtalk');
+  expect(detect('https://open.feishu.cn/open-apis/bot/v2/hook/1')).toBe('feishu');
+  expect(detect('https://example.com/open.feishu.cn')).toBe('json');
+  expect(detect('https://evil-open.feishu.cn.example.com/')).toBe('json');
+  expect(bodyFor('wecom', 'text', notification)).toEqual({ msgtype: 'text', text: { content: 'text' } });
+  expect(bodyFor('feishu', 'text', notification)).toEqual({ msg_type: 'text', content: { text: 'text' } });
+  const json = JSON.stringify(bodyFor('json', 'text', notification));
   expect(json).toContain('"outcome":"failed"');
   expect(json).not.toContain('a secret');
 });

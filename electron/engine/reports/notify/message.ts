@@ -3,7 +3,7 @@ import { explain, type Problem } from '../../../../shared/problems/problem.ts';
 import type { RunOutcome } from '../../../../shared/operations/run/event.ts';
 import { titlesOf, type RunOperation } from '../../../../shared/operations/requests.ts';
 
-/** The end of a run, as far as somebody elsewhere has to know it. Contains no secrets: problems are masked in the journal. */
+/** The result of a run. Contains no secrets: problems are masked in the journal. */
 export interface RunNotification {
   readonly cluster: string;
   readonly operation: RunOperation;
@@ -14,7 +14,7 @@ export interface RunNotification {
   readonly problems: readonly Problem[];
 }
 
-/** Certificates that expire soon or have expired, the first one first. */
+/** Certificates that expire soon or have expired, earliest first. */
 export interface ExpiryNotification {
   readonly cluster: string;
   readonly withinDays: number;
@@ -28,39 +28,41 @@ const expiryTitle = {
   zh: (count: number, days: number) => `${count} 个证书已过期或将在 ${days} 天内到期`,
 };
 
-const words = {
+const messages = {
   en: { cancelled: 'cancelled', minutes: (n: number) => `took ${n} min`, more: (n: number) => `and ${n} more` },
   zh: { cancelled: '已取消', minutes: (n: number) => `用时 ${n} 分钟`, more: (n: number) => `另有 ${n} 个问题` },
 };
 
-/** The most problems that a message names. */
-const most = 3;
+/** The maximum number of problems or certificates in a message. */
+const maxListed = 3;
 
-/** The news in a few lines. Each begins with the program's name, which DingTalk can require of a message. */
-export const notificationText = (news: Notification, language: Language): string =>
-  'expiring' in news ? expiryText(news, language) : runText(news, language);
+/** Formats a notification in a few lines. It begins with "Barque", which DingTalk can require as a keyword. */
+export const notificationText = (notification: Notification, language: Language): string =>
+  'expiring' in notification ? expiryText(notification, language) : runText(notification, language);
 
 const expiryText = ({ cluster, withinDays, expiring }: ExpiryNotification, language: Language): string =>
   [
     `Barque · ${cluster}: ${expiryTitle[language](expiring.length, withinDays)}`,
-    ...expiring.slice(0, most).map(({ host, path, notAfter }) => ['-', notAfter.slice(0, 10), host ?? [], path].flat().join(' ')),
+    ...expiring
+      .slice(0, maxListed)
+      .map(({ host, path, notAfter }) => ['-', notAfter.slice(0, 10), host ?? [], path].flat().join(' ')),
   ].join('\n');
 
 function runText(
   { cluster, operation, variant, outcome, startedAt, finishedAt, problems }: RunNotification,
   language: Language,
 ): string {
-  const w = words[language];
+  const labels = messages[language];
   const titles = titlesOf(operation, language, variant);
-  const title = outcome === 'cancelled' ? `${titles.name}: ${w.cancelled}` : titles[outcome];
-  const named = problems.slice(0, most).map((one) => {
-    const { what } = explain(one, language);
-    return one.host === undefined ? `- ${what}` : `- ${one.host}: ${what}`;
+  const title = outcome === 'cancelled' ? `${titles.name}: ${labels.cancelled}` : titles[outcome];
+  const problemLines = problems.slice(0, maxListed).map((problem) => {
+    const { what } = explain(problem, language);
+    return problem.host === undefined ? `- ${what}` : `- ${problem.host}: ${what}`;
   });
   return [
-    `Barque · ${cluster}: ${title} (${w.minutes(Math.max(1, Math.round((finishedAt - startedAt) / 60_000)))})`,
-    ...named,
-    ...(problems.length > most ? [`- ${w.more(problems.length - most)}`] : []),
+    `Barque · ${cluster}: ${title} (${labels.minutes(Math.max(1, Math.round((finishedAt - startedAt) / 60_000)))})`,
+    ...problemLines,
+    ...(problems.length > maxListed ? [`- ${labels.more(problems.length - maxListed)}`] : []),
   ].join('\n');
 }
 
@@ -68,14 +70,14 @@ type Service = 'wecom' | 'dingtalk' | 'feishu' | 'json';
 
 /** The service that a webhook belongs to, by its host; any other gets plain JSON. */
 export function serviceAt({ hostname }: URL): Service {
-  const isOf = (domain: string) => hostname === domain || hostname.endsWith(`.${domain}`);
-  if (isOf('qyapi.weixin.qq.com')) return 'wecom';
-  if (isOf('oapi.dingtalk.com') || isOf('api.dingtalk.com')) return 'dingtalk';
-  return isOf('open.feishu.cn') || isOf('open.larksuite.com') ? 'feishu' : 'json';
+  const isInDomain = (domain: string) => hostname === domain || hostname.endsWith(`.${domain}`);
+  if (isInDomain('qyapi.weixin.qq.com')) return 'wecom';
+  if (isInDomain('oapi.dingtalk.com') || isInDomain('api.dingtalk.com')) return 'dingtalk';
+  return isInDomain('open.feishu.cn') || isInDomain('open.larksuite.com') ? 'feishu' : 'json';
 }
 
-/** The message as each service takes it. */
-export function bodyFor(service: Service, text: string, news: Notification): object {
+/** Builds the request body in the service's format. */
+export function bodyFor(service: Service, text: string, notification: Notification): object {
   switch (service) {
     case 'wecom':
     case 'dingtalk':
@@ -83,8 +85,8 @@ export function bodyFor(service: Service, text: string, news: Notification): obj
     case 'feishu':
       return { msg_type: 'text', content: { text } };
     case 'json': {
-      if ('expiring' in news) return { ...news, text };
-      const { problems, ...rest } = news;
+      if ('expiring' in notification) return { ...notification, text };
+      const { problems, ...rest } = notification;
       return { ...rest, text, problems: problems.map(({ code, host }) => ({ code, ...(host !== undefined && { host }) })) };
     }
   }

@@ -4,7 +4,7 @@ import type { RunNotification } from './message.ts';
 import { sendNotification } from './send.ts';
 import { service } from './service.fixture.ts';
 
-const news: RunNotification = {
+const notification: RunNotification = {
   cluster: 'prod',
   operation: 'verify',
   outcome: 'success',
@@ -13,28 +13,28 @@ const news: RunNotification = {
   problems: [],
 };
 
-const sent = (url: string) =>
-  sendNotification(url, news, undefined, new AbortController().signal).then(
+const trySend = (url: string) =>
+  sendNotification(url, notification, undefined, new AbortController().signal).then(
     () => 'sent',
     (error: unknown) => (error instanceof ProblemError ? error.problems[0] : error),
   );
 
-test('a message is sent once, as JSON', async () => {
+test('sends a message once, as JSON', async () => {
   const { got, url } = await service(200);
-  expect(await sent(url)).toBe('sent');
+  expect(await trySend(url)).toBe('sent');
   expect(got).toHaveLength(1);
   expect(got[0]).toContain('"text":"Barque · prod: Cluster verified');
 });
 
-test('a refusal, a redirect and an address that is none are problems, which never show the secret address', async () => {
+test('reports an HTTP error, a redirect, a closed port and an invalid URL without revealing the secret URL', async () => {
   const refusing = await service(404);
   const other = await service(200);
-  const leading = await service(307, { location: other.url });
+  const redirecting = await service(307, { location: other.url });
   const problems = [
-    await sent(refusing.url),
-    await sent(leading.url),
-    await sent('http://127.0.0.1:1/a-secret'),
-    await sent('a-secret'),
+    await trySend(refusing.url),
+    await trySend(redirecting.url),
+    await trySend('http://127.0.0.1:1/a-secret'),
+    await trySend('a-secret'),
   ];
   expect(problems).toMatchObject([
     { code: 'notify.not-sent', params: { reason: 'HTTP 404' } },

@@ -1,7 +1,7 @@
 import { createServer } from 'node:http';
 import { onTestFinished } from 'vitest';
 
-/** A service that answers every message in the same way. */
+/** A webhook server that answers every request in the same way. `got` collects the requests. */
 export async function service(status: number, headers: Record<string, string> = {}) {
   const got: string[] = [];
   const server = createServer((request, response) => {

@@ -1,8 +1,8 @@
 import { type Mask, masked } from '../../workspace/journal/mask.ts';
 
-/** What looks like a secret, whether or not a vault knows it. In JSON a backslash is before each quote. */
-const looks: readonly (readonly [pattern: RegExp, by: string])[] = [
-  // a private key, also one whose end was cut off
+/** Patterns of secrets, whether or not they are in the vault. In JSON each quote follows a backslash. */
+const secretPatterns: readonly (readonly [pattern: RegExp, by: string])[] = [
+  // a private key, even a truncated one
   [/-----BEGIN [A-Z0-9 ]{0,30}PRIVATE KEY-----[^-]{0,20000}(?:-----END [A-Z0-9 ]{0,30}PRIVATE KEY-----)?/g, masked],
   // a token of a service account (RFC 7519)
   [/\beyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]{8,}/g, masked],
@@ -19,22 +19,23 @@ const looks: readonly (readonly [pattern: RegExp, by: string])[] = [
 ];
 
 /** Replaces whatever looks like a secret. */
-export const redactSecretLike: Mask = (text) => looks.reduce((said, [pattern, by]) => said.replace(pattern, by), text);
+export const redactSecretLike: Mask = (text) =>
+  secretPatterns.reduce((result, [pattern, replacement]) => result.replace(pattern, replacement), text);
 
 /** In JSON an address may follow `\n`. */
-const addresses =
+const addressPattern =
   /(?:(?<![\w.])|(?<=\\[nrt]))(?!127\.|0\.0\.0\.0)(?:\d{1,3}\.){3}\d{1,3}(?![\w.]*\d\.)|(?<![\w:.])(?:[0-9a-f]{1,4}:){1,7}(?::[0-9a-f]{1,4}){1,7}(?![\w:])|(?<![\w:.])(?:[0-9a-f]{2,4}:){5,7}[0-9a-f]{2,4}(?![\w:])/gi;
 
 /**
- * Returns a function that replaces IP and hardware addresses by numbers: the same address always by the same, so that one can still
- * see who talks to whom.
+ * Returns a function that replaces IP and MAC addresses with numbered aliases. The same address always gets the same alias, so
+ * that traffic between hosts can still be followed.
  */
 export function addressMask(): Mask {
-  const known = new Map<string, string>();
+  const aliases = new Map<string, string>();
   return (text) =>
-    text.replace(addresses, (address) => {
-      const name = known.get(address) ?? `address-${known.size + 1}`;
-      known.set(address, name);
+    text.replace(addressPattern, (address) => {
+      const name = aliases.get(address) ?? `address-${aliases.size + 1}`;
+      aliases.set(address, name);
       return name;
     });
 }

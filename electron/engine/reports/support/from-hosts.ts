@@ -20,54 +20,70 @@ const unitsOn = ({ layout }: Node): string[] => [
   barqueFiles.registryUnit,
   ...declaredHosts.flatMap((hosts) => hosts.units),
 ];
-/** The lines of each log, fewer if there are many hosts. */
-const lines = { all: 40_000, most: 2000, least: 50 };
-/** How many hosts are asked at the same time. */
-const lanes = 8;
-/** In seconds. */
-const patience = 30;
+/** The number of lines per log; fewer if there are many hosts. */
+const logLines = { all: 40_000, most: 2000, least: 50 };
+/** The number of hosts that are queried concurrently. */
+const concurrency = 8;
+const timeoutSeconds = 30;
 
-const log = (count: number, ...which: readonly string[]) =>
-  run(patience, ['journalctl', ...which, '--lines', String(count), '--no-pager', '--output', 'short-iso']);
+const journalQuery = (count: number, ...filter: readonly string[]) =>
+  run(timeoutSeconds, ['journalctl', ...filter, '--lines', String(count), '--no-pager', '--output', 'short-iso']);
 
-/** The logs of the cluster's own pods from the kubelet's files, which needs no API server. Those of applications are the customer's. */
-function podLogs(count: number, { network }: ClusterSpec) {
+/** Reads the logs of system pods from the kubelet's files, which needs no API server. Application logs are private and left out. */
+function podLogsQuery(count: number, { network }: ClusterSpec) {
   const namespaces = ['kube-system', ...networkOf(network.plugin).namespaces];
-  const named = namespaces.flatMap((namespace) => ['-o', '-name', `*_${namespace}_*.log`]).slice(1);
-  const each = String(Math.ceil(count / 5));
-  // these links are here also if the logs are in another directory
-  return run(patience, ['find', '/var/log/containers/', '(', ...named, ')', '-exec', 'tail', '-v', '-n', each, '{}', '+']);
+  const nameFilters = namespaces.flatMap((namespace) => ['-o', '-name', `*_${namespace}_*.log`]).slice(1);
+  const linesPerFile = String(Math.ceil(count / 5));
+  // these symlinks exist even if the logs are in another directory
+  return run(timeoutSeconds, [
+    'find',
+    '/var/log/containers/',
+    '(',
+    ...nameFilters,
+    ')',
+    '-exec',
+    'tail',
+    '-v',
+    '-n',
+    linesPerFile,
+    '{}',
+    '+',
+  ]);
 }
 
-/** The facts and the logs of all hosts that answer, and what the API server says of nodes, pods and events. */
+/** Collects the facts and logs of all reachable hosts, and the API server's lists of nodes, pods and events. */
 export async function partsFromHosts(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Part[]> {
   const parts: Part[] = [];
-  const count = Math.max(lines.least, Math.min(lines.most, Math.floor(lines.all / Math.max(1, fleet.nodes.size))));
+  const count = Math.max(logLines.least, Math.min(logLines.most, Math.floor(logLines.all / Math.max(1, fleet.nodes.size))));
   const query = probeQueryOf(spec);
-  await concurrently([...fleet.nodes], lanes, async ([host, node]) => {
-    const facts = await ifAny(probe(node, query, signal), signal);
+  await concurrently([...fleet.nodes], concurrency, async ([host, node]) => {
+    const facts = await unlessHostLost(probe(node, query, signal), signal);
     if (facts !== undefined)
       parts.push({ path: `hosts/${host}/facts.json`, text: `${JSON.stringify(facts, undefined, 2)}\n`, isLog: false });
     const units = unitsOn(node);
-    const asked = [...units.map((unit) => log(count, '--unit', unit)), log(count, '--dmesg'), podLogs(count, spec)];
-    const answers = await answersOf(node, asked, signal);
-    answers.forEach((output, index) => {
+    const queries = [
+      ...units.map((unit) => journalQuery(count, '--unit', unit)),
+      journalQuery(count, '--dmesg'),
+      podLogsQuery(count, spec),
+    ];
+    const outputs = await runQueries(node, queries, signal);
+    outputs.forEach((output, index) => {
       const name = ([...units, 'kernel'][index] ?? 'pods').replace(/\.service$/, '');
       if (output !== '') parts.push({ path: `hosts/${host}/${name}.log`, text: printable(output), isLog: true });
     });
   });
-  return [...parts, ...(await fromMaster(spec, fleet, signal))];
+  return [...parts, ...(await collectFromMaster(spec, fleet, signal))];
 }
 
-async function fromMaster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Part[]> {
+async function collectFromMaster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Part[]> {
   const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).flatMap(({ name }) => fleet.nodes.get(name) ?? []);
   for (const node of masters) {
-    const [nodes = '', pods = '', events = ''] = await answersOf(
+    const [nodes = '', pods = '', events = ''] = await runQueries(
       node,
       [
-        run(patience, quickKubectl(node.layout, 'get', 'nodes', '--output', 'wide')),
-        run(patience, quickKubectl(node.layout, 'get', 'pods', '--all-namespaces', '--output', 'wide')),
-        run(patience, quickKubectl(node.layout, 'get', 'events', '--all-namespaces', '--sort-by', '.lastTimestamp')),
+        run(timeoutSeconds, quickKubectl(node.layout, 'get', 'nodes', '--output', 'wide')),
+        run(timeoutSeconds, quickKubectl(node.layout, 'get', 'pods', '--all-namespaces', '--output', 'wide')),
+        run(timeoutSeconds, quickKubectl(node.layout, 'get', 'events', '--all-namespaces', '--sort-by', '.lastTimestamp')),
       ],
       signal,
     );
@@ -81,12 +97,15 @@ async function fromMaster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal):
   return [];
 }
 
-/** What a host printed. */
-const answersOf = async (node: Node, asked: readonly ReturnType<typeof run>[], signal: AbortSignal): Promise<readonly string[]> =>
-  ((await ifAny(node.ask(asked, signal), signal)) ?? []).map(({ output }) => output);
+/** Returns the output of each command; nothing if the host is lost. */
+const runQueries = async (
+  node: Node,
+  queries: readonly ReturnType<typeof run>[],
+  signal: AbortSignal,
+): Promise<readonly string[]> => ((await unlessHostLost(node.ask(queries, signal), signal)) ?? []).map(({ output }) => output);
 
-/** An answer; undefined if the host is lost meanwhile, since the package is made for clusters that do not work. */
-const ifAny = <T>(answer: Promise<T>, signal: AbortSignal): Promise<T | undefined> =>
+/** Resolves to undefined if the host is lost: support bundles are made for broken clusters. */
+const unlessHostLost = <T>(answer: Promise<T>, signal: AbortSignal): Promise<T | undefined> =>
   answer.catch((error: unknown) => {
     if (signal.aborted || !(error instanceof ProblemError)) throw error;
     return undefined;

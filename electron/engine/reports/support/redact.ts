@@ -5,70 +5,74 @@ import { clusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { specYaml } from '../../../../shared/spec/parse.ts';
 import { masked } from '../../workspace/journal/mask.ts';
 
-/** Stands for a text whose structure is unknown, so that its secrets cannot be found. */
+/** The placeholder for a file that cannot be parsed, so that its secrets cannot be located. */
 export const leftOut = `${masked} (left out: it could not be parsed)`;
 
-/** The keys of a spec below which anything may be written. */
-const freeForm: readonly string[] = ['values', 'merge'];
+/** The spec keys whose content is free-form. */
+const freeFormKeys: readonly string[] = ['values', 'merge'];
 
 const secretKey = /pass|pwd|secret|token|key|auth|credential/i;
 /** Masking every `systemd` or `/var/lib` would ruin the logs. */
-const ordinary = /^([A-Za-z]+|\/[\w./-]*|.{0,5})$/;
+const harmlessValue = /^([A-Za-z]+|\/[\w./-]*|.{0,5})$/;
 
 /**
- * Blanks the free-form parts of specs, drafts and requests by their structure: chart values, `merge`, and the draft's additional YAML.
- * Keys and booleans stay; comments do not.
+ * Redacts the free-form parts of specs, drafts and requests by their structure: chart values, `merge`, and the draft's
+ * additional YAML. Keys and booleans are kept; comments are dropped.
  */
 export class Redactor {
-  /** Blanked values that may be secrets. A journal or a log may quote them. */
+  /** Redacted values that may be secrets. A journal or a log may quote them. */
   readonly values = new Set<string>();
 
   spec(text: string): string {
-    const document = text.length > limits.specCharacters ? undefined : documentIn(specYaml(text));
-    const blanked = this.#freeForm(document);
+    const document = text.length > limits.specCharacters ? undefined : tryParseYaml(specYaml(text));
+    const redacted = this.#redactFreeForm(document);
     // a misspelt or unknown key may have a secret below it
-    return clusterSpec.safeParse(document).success ? dump(blanked, { lineWidth: -1, noRefs: true }) : leftOut;
+    return clusterSpec.safeParse(document).success ? dump(redacted, { lineWidth: -1, noRefs: true }) : leftOut;
   }
 
   draft(text: string): string {
-    const { data } = draft.safeParse(jsonIn(text));
-    return data === undefined ? leftOut : this.#json(data, 'more', (more) => this.#more(more));
+    const { data } = draft.safeParse(tryParseJson(text));
+    return data === undefined ? leftOut : this.#redactJson(data, 'more', (more) => this.#redactExtraYaml(more));
   }
 
+  /** Redacts a run's request, which is stored as `order.json`. */
   order(text: string): string {
-    const request = jsonIn(text);
-    return isMap(request) ? this.#json(request, 'spec', (spec) => this.spec(spec)) : leftOut;
+    const request = tryParseJson(text);
+    return isMap(request) ? this.#redactJson(request, 'spec', (spec) => this.spec(spec)) : leftOut;
   }
 
-  /** JSON in which the YAML texts under a key are blanked. */
-  #json(content: object, key: string, blank: (yaml: string) => string): string {
-    const replace = (name: string, value: unknown): unknown => (name === key && typeof value === 'string' ? blank(value) : value);
-    return `${JSON.stringify(this.#freeForm(content), replace, 2)}\n`;
+  /** Formats JSON, redacting the YAML texts stored under `key`. */
+  #redactJson(content: object, key: string, redactYaml: (yaml: string) => string): string {
+    const replace = (name: string, value: unknown): unknown =>
+      name === key && typeof value === 'string' ? redactYaml(value) : value;
+    return `${JSON.stringify(this.#redactFreeForm(content), replace, 2)}\n`;
   }
 
-  /** It may be half typed, so no key says what is below it. */
-  #more(text: string): string {
+  /** The draft's additional YAML may be incomplete, so its keys cannot be trusted and every value is redacted. */
+  #redactExtraYaml(text: string): string {
     if (text.trim() === '') return '';
-    const document = documentIn(text);
-    return isMap(document) ? dump(this.#all(document, ''), { lineWidth: -1, noRefs: true }) : leftOut;
+    const document = tryParseYaml(text);
+    return isMap(document) ? dump(this.#redactAll(document, ''), { lineWidth: -1, noRefs: true }) : leftOut;
   }
 
-  #freeForm(value: unknown): unknown {
-    if (Array.isArray(value)) return value.map((one) => this.#freeForm(one));
+  #redactFreeForm(value: unknown): unknown {
+    if (Array.isArray(value)) return value.map((item) => this.#redactFreeForm(item));
     if (!isMap(value)) return value;
-    return mapValues(value, (key, inside) => (freeForm.includes(key) ? this.#all(inside, '') : this.#freeForm(inside)));
+    return mapValues(value, (key, child) =>
+      freeFormKeys.includes(key) ? this.#redactAll(child, '') : this.#redactFreeForm(child),
+    );
   }
 
-  /** @param about the keys above the value; for a `value`, the `name` beside it, as in a list of arguments or environment variables */
-  #all(value: unknown, about: string): unknown {
-    if (Array.isArray(value)) return value.map((one) => this.#all(one, about));
+  /** @param keyPath the keys above the value; for a `value`, the `name` beside it, as in a list of environment variables */
+  #redactAll(value: unknown, keyPath: string): unknown {
+    if (Array.isArray(value)) return value.map((item) => this.#redactAll(item, keyPath));
     if (isMap(value)) {
       const name = typeof value['name'] === 'string' ? value['name'] : '';
-      return mapValues(value, (key, inside) => this.#all(inside, `${about} ${key === 'value' ? name : key}`));
+      return mapValues(value, (key, child) => this.#redactAll(child, `${keyPath} ${key === 'value' ? name : key}`));
     }
     if (value === null || value === '' || typeof value === 'boolean') return value;
     const text = typeof value === 'string' ? value : JSON.stringify(value);
-    if (secretKey.test(about) || (typeof value === 'string' && !ordinary.test(text))) this.values.add(text);
+    if (secretKey.test(keyPath) || (typeof value === 'string' && !harmlessValue.test(text))) this.values.add(text);
     return masked;
   }
 }
@@ -76,10 +80,10 @@ export class Redactor {
 const isMap = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-const mapValues = (map: Readonly<Record<string, unknown>>, change: (key: string, value: unknown) => unknown): object =>
-  Object.fromEntries(Object.entries(map).map(([key, value]) => [key, change(key, value)]));
+const mapValues = (map: Readonly<Record<string, unknown>>, transform: (key: string, value: unknown) => unknown): object =>
+  Object.fromEntries(Object.entries(map).map(([key, value]) => [key, transform(key, value)]));
 
-function documentIn(text: string): unknown {
+function tryParseYaml(text: string): unknown {
   try {
     return load(text, { maxAliases: 0, maxDepth: 50 });
   } catch {
@@ -87,7 +91,7 @@ function documentIn(text: string): unknown {
   }
 }
 
-function jsonIn(text: string): unknown {
+function tryParseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

@@ -22,23 +22,23 @@ beforeAll(async () => {
 });
 afterAll(() => rm(dir, { recursive: true, force: true }));
 
-async function textsIn(zip: Uint8Array): Promise<Map<string, string>> {
+async function unzip(zip: Uint8Array): Promise<Map<string, string>> {
   const texts = new Map<string, string>();
   for (const entry of await new ZipReader(new Uint8ArrayReader(zip)).getEntries())
     if (!entry.directory) texts.set(entry.filename, Buffer.from(await entry.getData(new Uint8ArrayWriter())).toString('utf8'));
   return texts;
 }
 
-/** A host that has these lines in its facts, in every log and in all that kubectl lists. */
-function saying(node: Node, lines: readonly string[]): Node {
-  const plant = (one: Ask<unknown>) => {
-    const { verb, args, read } = one;
+/** Wraps a host so that these lines appear in its facts, in every log and in all kubectl output. */
+function withInjectedOutput(node: Node, lines: readonly string[]): Node {
+  const plant = (query: Ask<unknown>) => {
+    const { verb, args, read } = query;
     const isLog = verb === 'run' && /journalctl|\/var\/log\/containers| wide$| events /.test(args.join(' '));
     if (!isLog && verb !== 'facts') return;
-    const said = (output: Buffer) =>
+    const fakeOutput = (output: Buffer) =>
       isLog ? lines.join('\n') : `${output.toString()}\n${args[0] ?? ''} cni\n${lines.join('\n')}\n`;
-    const planted: typeof read = (answer) => read({ ...answer, status: 0, output: Buffer.from(said(answer.output)) });
-    Object.assign(one, { read: planted });
+    const planted: typeof read = (answer) => read({ ...answer, status: 0, output: Buffer.from(fakeOutput(answer.output)) });
+    Object.assign(query, { read: planted });
   };
   return {
     ...node,
@@ -49,25 +49,25 @@ function saying(node: Node, lines: readonly string[]): Node {
   };
 }
 
-test('none of fifty marked secrets is in the package, wherever and however it was written', async () => {
+test('leaks none of fifty planted secrets into the support bundle, in any file or encoding', async () => {
   const practice = await practise(1, 0, 1000, 'memory');
   onTestFinished(() => practice.close());
   const { workspace, spec } = practice;
-  const marked = Array.from({ length: 50 }, (_, i) => `marked-${i}-${randomBytes(9).toString('base64url')}`);
-  const [inVault, elsewhere] = [marked.slice(0, 30), marked.slice(30)];
+  const canaries = Array.from({ length: 50 }, (_, i) => `marked-${i}-${randomBytes(9).toString('base64url')}`);
+  const [inVault, elsewhere] = [canaries.slice(0, 30), canaries.slice(30)];
   for (const [i, secret] of inVault.entries()) await workspace.vault.set(`s${i}`, secret);
   const forms = [
     ...inVault.map((secret, i) =>
       i % 2 === 0 ? `host said ${secret}!` : `data: ${Buffer.from(`a${secret}b`).toString('base64')}`,
     ),
     ...elsewhere.map((secret, i) => {
-      const said = [
+      const variants = [
         `password=${secret}`,
         `"passphrase": "${secret}"`,
         `https://ops:${secret}@10.0.0.5/`,
         `Authorization: Bearer ${secret}`,
       ];
-      return said[i % said.length] ?? '';
+      return variants[i % variants.length] ?? '';
     }),
   ];
   const run = await workspace.newRun();
@@ -79,23 +79,23 @@ test('none of fifty marked secrets is in the package, wherever and however it wa
   const request = { to: join(dir, 'support.zip'), hideAddresses: false, version: '1' };
   const fleet = await practice.reach();
   onTestFinished(() => fleet.close());
-  const nodes = new Map([...fleet.nodes].map(([name, node]) => [name, saying(node, forms)]));
+  const nodes = new Map([...fleet.nodes].map(([name, node]) => [name, withInjectedOutput(node, forms)]));
   const { path } = await writeSupportBundle(workspace, spec, { ...fleet, nodes }, request, signal);
-  const texts = await textsIn(await readFile(path));
+  const texts = await unzip(await readFile(path));
   expect([...texts.keys()]).toEqual(
     expect.arrayContaining(['README.txt', 'barque.json', 'draft.json', `runs/${run}/journal.jsonl`]),
   );
-  const ofHost = ['facts.json', 'kubelet.log', 'kernel.log', 'pods.log'].map((name) => `hosts/master-1/${name}`);
-  for (const name of [...ofHost, 'kubernetes/events.txt'])
+  const hostFiles = ['facts.json', 'kubelet.log', 'kernel.log', 'pods.log'].map((name) => `hosts/master-1/${name}`);
+  for (const name of [...hostFiles, 'kubernetes/events.txt'])
     expect(texts.get(name), name).toMatch(/host said \*{8}!.*Bearer \*{8}/s);
   const all = [...texts.values()].join('\n');
-  const found = marked.filter(
+  const leaked = canaries.filter(
     (secret) => all.includes(secret) || all.includes(Buffer.from(`a${secret}b`).toString('base64').slice(4, -4)),
   );
-  expect(found).toEqual([]);
+  expect(leaked).toEqual([]);
   expect(all).toContain('10.0.0.11');
   const hidden = await writeSupportBundle(workspace, undefined, undefined, { ...request, hideAddresses: true }, signal);
-  expect([...(await textsIn(await readFile(hidden.path))).values()].join('\n')).not.toContain('10.0.0.11');
+  expect([...(await unzip(await readFile(hidden.path))).values()].join('\n')).not.toContain('10.0.0.11');
 });
 
 describe('the free-form parts of a spec', () => {
@@ -119,14 +119,18 @@ merge:
   const secrets = ['in-a-comment', 'first', 'second', 'a-comma', '907856', 'w0rd', 'on-its-own-line', 'dXNlcjpwYXNz'];
   const spec = `${exampleSpec('three-masters-one-worker')}${settings}`;
 
-  /** The files of the support bundle of a workspace with these files, and the secrets that are in any of them. */
-  async function packageOf(spec: string, request: string, prepare: (workspace: Workspace, journal: string) => Promise<void>) {
+  /** Builds the support bundle of a workspace with this spec and request. Returns its files and the secrets that leaked. */
+  async function buildSupportBundle(
+    spec: string,
+    request: string,
+    prepare: (workspace: Workspace, journal: string) => Promise<void>,
+  ) {
     const workspace = await createWorkspace(await mkdtemp(join(dir, 'workspace-')), 'shop', { spec });
     const run = await workspace.newRun();
     await writeFile(join(dirname(workspace.journalOf(run)), 'order.json'), request);
     await prepare(workspace, workspace.journalOf(run));
     const { path } = await writeSupportBundle(workspace, undefined, undefined, { hideAddresses: false, version: '1' }, signal);
-    const texts = await textsIn(await readFile(path));
+    const texts = await unzip(await readFile(path));
     const files = new Map([...texts].map(([name, text]) => [name.replace(/.*\//, ''), text]));
     return { files, leaked: secrets.filter((secret) => [...texts.values()].some((text) => text.includes(secret))) };
   }
@@ -134,12 +138,20 @@ merge:
   test.each([
     ['barque-run/v1', { spec }],
     ['barque-run/v2', { order: { operation: 'deploy', spec } }],
-  ])('are blanked in the spec, the draft, an order of %s and the journal; their keys stay', async (schema, request) => {
+  ])('are redacted in the spec, the draft, a %s request and the journal; their keys stay', async (schema, request) => {
     const line = 'systemd on master01: cannot use "with,a-comma" or "second" for postgres://shop:p@ss/w0rd@db';
-    const { files, leaked } = await packageOf(spec, JSON.stringify({ schema, ...request }), async (workspace, journal) => {
-      await workspace.keepDraft({ ...emptyDraft('shop'), more: settings, nodes: [{ ...emptyNode('n1'), more: 'pin: 907856' }] });
-      await writeFile(journal, `${JSON.stringify({ line })}\n`);
-    });
+    const { files, leaked } = await buildSupportBundle(
+      spec,
+      JSON.stringify({ schema, ...request }),
+      async (workspace, journal) => {
+        await workspace.keepDraft({
+          ...emptyDraft('shop'),
+          more: settings,
+          nodes: [{ ...emptyNode('n1'), more: 'pin: 907856' }],
+        });
+        await writeFile(journal, `${JSON.stringify({ line })}\n`);
+      },
+    );
     expect(leaked).toEqual([]);
     for (const name of ['cluster.yaml', 'draft.json', 'order.json'])
       expect(files.get(name)).toMatch(/clientSecret.*enabled: true/s);
@@ -150,8 +162,8 @@ merge:
   test.each([
     ['broken YAML', `${spec}\n  - [`],
     ['a misspelt key', spec.replace('values:', 'valuse:')],
-  ])('cannot be found in files with %s, so these are left out', async (_, text) => {
-    const { files, leaked } = await packageOf(text, JSON.stringify({ spec }).slice(0, -1), ({ dir }) =>
+  ])('cannot be located in files with %s, so those files are left out', async (_, text) => {
+    const { files, leaked } = await buildSupportBundle(text, JSON.stringify({ spec }).slice(0, -1), ({ dir }) =>
       writeFile(join(dir, 'draft.json'), settings),
     );
     expect(leaked).toEqual([]);
@@ -159,7 +171,7 @@ merge:
   });
 });
 
-test('keys, tokens and logins are recognised by their looks, and nothing else is touched', () => {
+test('redacts keys, tokens and credentials by pattern, and nothing else', () => {
   const key = '-----BEGIN EC PRIVATE KEY-----\nMHcCAQEEIAbc\n-----END EC PRIVATE KEY-----';
   expect(redactSecretLike(`a ${key} b`)).toBe('a ******** b');
   expect(redactSecretLike('-----BEGIN PRIVATE KEY-----\nMIGHAgEAMBMG')).toBe('********');
@@ -170,14 +182,14 @@ test('keys, tokens and logins are recognised by their looks, and nothing else is
   expect(redactSecretLike(harmless)).toBe(harmless);
 });
 
-test('the same address has the same number, in all texts', () => {
+test('gives the same address the same alias in all texts', () => {
   const hide = addressMask();
   expect(hide('10.0.0.11 to 10.0.0.12, 10.0.0.11:6443')).toBe('address-1 to address-2, address-1:6443');
   expect(hide('from 10.0.0.12 fe80::1 52:54:00:12:34:56')).toBe('from address-2 address-3 address-4');
   expect(hide('127.0.0.1 12:30:45 1.34.4 v3.6.5')).toBe('127.0.0.1 12:30:45 1.34.4 v3.6.5');
 });
 
-test('a package that would be too large loses the oldest lines of its logs, and nothing else', async () => {
+test('shrinks an oversized support bundle by dropping only the oldest log lines', async () => {
   const noise = Array.from({ length: 400 }, () => randomBytes(100).toString('base64')).join('\n');
   const parts = [
     { path: 'a.log', text: `${noise}\nthe last line`, isLog: true },
@@ -185,7 +197,7 @@ test('a package that would be too large loses the oldest lines of its logs, and 
   ];
   const zip = await zipWithin(parts, 20_000, signal);
   expect(zip.length).toBeLessThanOrEqual(20_000);
-  const texts = await textsIn(zip);
+  const texts = await unzip(zip);
   expect(texts.get('a.log')?.endsWith('the last line')).toBe(true);
   expect(texts.get('a.log')?.length).toBeGreaterThan(5_000);
   expect(texts.get('b.json')).toBe('{"whole": true}');

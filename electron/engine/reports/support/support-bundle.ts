@@ -15,12 +15,12 @@ import { addressMask, redactSecretLike } from './conceal.ts';
 import { type Part, zipWithin } from './fit.ts';
 import { partsFromHosts } from './from-hosts.ts';
 
-/** What is in a support bundle, for whoever gets it. */
+/** The README that tells the recipient what a support bundle contains. */
 const supportReadme = (hideAddresses: boolean): string =>
   `This is a support bundle of Barque.
 
-runs/          the latest runs: how each was ordered, and what happened, one event per line
-cluster.yaml   the specification of the cluster; draft.json is what is entered in the window
+runs/          the latest runs: the request of each, and its journal with one event per line
+cluster.yaml   the specification of the cluster; draft.json is what was entered in the UI
 status.json    the state of the cluster when this file was made
 hosts/         the facts of each host and the logs of its services and of its system pods
 kubernetes/    nodes, pods and events, as the API server lists them
@@ -42,27 +42,27 @@ export interface SupportRequest {
   readonly to?: string | undefined;
   /** Whether addresses are replaced by numbers. */
   readonly hideAddresses: boolean;
-  /** Barque's own. */
+  /** Barque's version. */
   readonly version: string;
 }
 
 export interface SupportBundle {
   readonly path: string;
   readonly size: number;
-  /** Why hosts are not in it. */
+  /** The problems of the hosts that could not be included. */
   readonly unreachable: readonly Problem[];
 }
 
 /** The limit of most mail servers and ticket systems, in bytes. */
-const largest = 20_000_000;
-/** The latest runs; the end of each journal, in bytes. */
-const runs = 5;
-const longestJournal = 16_000_000;
+const maxBundleBytes = 20_000_000;
+/** Only the latest runs are included, and only the tail of each journal. */
+const maxRuns = 5;
+const maxJournalBytes = 16_000_000;
 
 /**
- * Writes one file with all that somebody needs who helps: the latest runs, the spec, the state of the cluster, and the facts and
- * logs of the hosts. Everything in the vault, the free-form parts of the spec and whatever looks like a secret are replaced.
- * @param fleet the hosts that answer; without one only what the workspace has
+ * Writes a support bundle: one zip with the latest runs, the spec, the cluster's status, and the facts and logs of the hosts.
+ * Everything in the vault, the free-form parts of the spec and anything that looks like a secret are redacted.
+ * @param fleet the reachable hosts; without it, only the workspace's files are included
  * @throws {ProblemError} `vault.locked`, since unknown secrets could not be replaced; `export.unwritable`
  */
 export async function writeSupportBundle(
@@ -74,41 +74,41 @@ export async function writeSupportBundle(
 ): Promise<SupportBundle> {
   const { vault, cluster, exports } = workspace;
   const secrets = Object.values(await vault.getAll(await vault.names()));
-  const stored = await fromWorkspace(workspace);
-  const hide = maskFor([...secrets, ...stored.blanked], hideAddresses);
+  const stored = await collectFromWorkspace(workspace);
+  const hide = buildMask([...secrets, ...stored.redacted], hideAddresses);
   const about = {
     barque: version,
     node: process.version,
     system: `${platform()} ${release()} ${arch()}`,
     at: new Date().toISOString(),
   };
-  const found = [
+  const rawParts = [
     jsonPart('barque.json', { ...about, cluster: cluster.name, practice: cluster.practice === true }),
     ...stored.parts,
-    ...(spec === undefined || fleet === undefined ? [] : await fromCluster(workspace, spec, fleet, signal)),
+    ...(spec === undefined || fleet === undefined ? [] : await collectFromCluster(workspace, spec, fleet, signal)),
   ];
   const parts: Part[] = [];
-  for (const part of found) parts.push({ ...part, path: hide(part.path), text: await hideIn(part, hide, signal) });
+  for (const part of rawParts) parts.push({ ...part, path: hide(part.path), text: await maskPart(part, hide, signal) });
   const readme = { path: 'README.txt', text: supportReadme(hideAddresses), isLog: false };
-  const zip = await zipWithin([readme, ...parts.sort((a, b) => (a.path < b.path ? -1 : 1))], largest, signal);
+  const zip = await zipWithin([readme, ...parts.sort((a, b) => (a.path < b.path ? -1 : 1))], maxBundleBytes, signal);
   const path = await writeOut(to, join(exports, `${cluster.name}-support.zip`), zip);
   return { path, size: (await stat(path)).size, unreachable: fleet?.unreachable ?? [] };
 }
 
-function maskFor(secrets: readonly string[], hideAddresses: boolean): Mask {
+function buildMask(secrets: readonly string[], hideAddresses: boolean): Mask {
   // most files are JSON
   const known = maskGrowing(new Set(secrets.flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1)])));
   const addresses = hideAddresses ? addressMask() : (text: string) => text;
   return (text) => addresses(redactSecretLike(known(text)));
 }
 
-/** Masks a part piece by piece: tens of megabytes at once would keep everything else in this process waiting. */
-async function hideIn({ path, text }: Part, hide: Mask, signal: AbortSignal): Promise<string> {
+/** Masks a file in chunks: tens of megabytes at once would block the event loop. */
+async function maskPart({ path, text }: Part, hide: Mask, signal: AbortSignal): Promise<string> {
   const masked: string[] = [];
   // a secret can span several lines of a text, but not of a journal, where each line is JSON
-  const longest = path.endsWith('.jsonl') ? 500_000 : text.length;
+  const chunkLength = path.endsWith('.jsonl') ? 500_000 : text.length;
   for (let from = 0; from < text.length;) {
-    const line = text.indexOf('\n', from + longest);
+    const line = text.indexOf('\n', from + chunkLength);
     const to = line < 0 ? text.length : line + 1;
     masked.push(hide(text.slice(from, to)));
     from = to;
@@ -123,10 +123,10 @@ const jsonPart = (path: string, content: object): Part => ({
   isLog: false,
 });
 
-/** The files of the workspace, and the values that were blanked in them. */
-async function fromWorkspace(workspace: Workspace): Promise<{ parts: Part[]; blanked: string[] }> {
-  const blanker = new Redactor();
-  const latest = (await workspace.runs()).slice(-runs);
+/** The files of the workspace, and the values that were redacted in them. */
+async function collectFromWorkspace(workspace: Workspace): Promise<{ parts: Part[]; redacted: string[] }> {
+  const redactor = new Redactor();
+  const latest = (await workspace.runs()).slice(-maxRuns);
   const files = [
     { path: 'cluster.yaml', from: join(workspace.dir, 'cluster.yaml'), kind: 'spec' as const },
     { path: 'draft.json', from: join(workspace.dir, 'draft.json'), kind: 'draft' as const },
@@ -136,29 +136,29 @@ async function fromWorkspace(workspace: Workspace): Promise<{ parts: Part[]; bla
     ]),
   ];
   const read = files.map(async ({ path, from, kind }): Promise<Part[]> => {
-    const text = await endOfFile(from);
-    return text === undefined ? [] : [{ path, text: kind === 'log' ? text : blanker[kind](text), isLog: kind === 'log' }];
+    const text = await readTail(from);
+    return text === undefined ? [] : [{ path, text: kind === 'log' ? text : redactor[kind](text), isLog: kind === 'log' }];
   });
   const parts = (await Promise.all(read)).flat();
   // a value that the spec shows anyway, such as the name of a node, is no secret
-  const shown = parts.find(({ path }) => path === 'cluster.yaml')?.text ?? '';
-  return { parts, blanked: [...blanker.values].filter((value) => !shown.includes(value)) };
+  const redactedSpec = parts.find(({ path }) => path === 'cluster.yaml')?.text ?? '';
+  return { parts, redacted: [...redactor.values].filter((value) => !redactedSpec.includes(value)) };
 }
 
-async function fromCluster(workspace: Workspace, spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Part[]> {
+async function collectFromCluster(workspace: Workspace, spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Part[]> {
   const unreachable = fleet.unreachable.length === 0 ? [] : [jsonPart('not-reached.json', fleet.unreachable)];
   if (fleet.nodes.size === 0) return unreachable;
   const status = await statusOf(workspace, spec, fleet, signal);
   return [jsonPart('status.json', status), ...unreachable, ...(await partsFromHosts(spec, fleet, signal))];
 }
 
-/** The end of a file, from the beginning of a line; undefined if there is none. */
-async function endOfFile(path: string): Promise<string | undefined> {
+/** Reads the tail of a file, starting at a whole line; undefined if the file does not exist. */
+async function readTail(path: string): Promise<string | undefined> {
   const file = await openPlain(path);
   if (file === undefined) return undefined;
   try {
     const { size } = await file.stat();
-    const from = Math.max(0, size - longestJournal);
+    const from = Math.max(0, size - maxJournalBytes);
     const bytes = Buffer.alloc(size - from);
     await file.read(bytes, 0, bytes.length, from);
     return from === 0 ? bytes.toString('utf8') : bytes.toString('utf8', bytes.indexOf('\n') + 1);
