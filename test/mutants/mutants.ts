@@ -254,7 +254,7 @@ const safetyChecks: readonly Mutant[] = [
   {
     name: 'blockers-not-thrown',
     file: 'electron/engine/operations/apply/plan.ts',
-    text: '  throwAll(blockers.map((f) => f.problem));\n',
+    text: '  throwAll(blockers.map((finding) => finding.problem));\n',
     instead: '',
     killers: ['electron/engine/operations/deployment.test.ts'],
   },

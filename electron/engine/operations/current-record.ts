@@ -19,7 +19,10 @@ export interface Recording {
 export const changesRecord = ({ found, atBegin, atEnd }: Recording, omittedSteps: string[]): boolean =>
   differ(found, atBegin) || differ(found, atEnd({ seen: atBegin.seen, left: omittedSteps }));
 
-/** Compares the workspace's record with the masters' replicas. @throws {ProblemError} `workspace.stale`, `cluster.record-unreadable` */
+/**
+ * Compares the workspace's record with the masters' replicas.
+ * @throws {ProblemError} `workspace.stale`, `cluster.record-unreadable`
+ */
 export async function refuseStale(
   { cluster }: Workspace,
   record: ClusterRecord | undefined,

@@ -16,7 +16,10 @@ import { prepareWithPlanner } from './cluster-operation.ts';
 
 type Preparers<K extends RunOperation> = { readonly [P in K]: Prepare<RequestOf<P>> };
 
-/** The operations with engine code. An entry is required without a planner, and optional for an operation that extends its run. */
+/**
+ * The operations with engine code. An entry is required without a planner, and optional for an operation that extends its
+ * run.
+ */
 const preparers: Preparers<Exclude<RunOperation, OperationId>> & Partial<Preparers<OperationId>> = {
   deploy: prepareApply,
   drill: prepareDrill,

@@ -75,7 +75,10 @@ export function executeOperation(
   });
 }
 
-/** Plans an operation as the runner does, and passes the result to `read` while the hosts are connected. Changes nothing on them. */
+/**
+ * Plans an operation as the runner does, and passes the result to `read` while the hosts are connected. Changes nothing on
+ * them.
+ */
 export const planOperation = <T>(
   options: PlanOptions,
   listener: PlanListener,

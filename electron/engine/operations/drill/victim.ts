@@ -21,7 +21,10 @@ import { ctr } from '../../../../shared/model/host-layout.ts';
 
 const keepalivedPidsQuery = run(15, ['sh', '-c', `cat ${keepalivedRun}/*.pid`]);
 
-/** Picks the host where a fault hurts most: the VIP's holder, or else the etcd leader. @throws {ProblemError} `drill.not-injected` */
+/**
+ * Picks the host where a fault hurts most: the VIP's holder, or else the etcd leader.
+ * @throws {ProblemError} `drill.not-injected`
+ */
 export async function victimOf(
   { fault, hosts }: FaultResource,
   setup: DrillSetup,
@@ -50,7 +53,10 @@ export async function victimOf(
   return victim;
 }
 
-/** The breakages that make up a fault on the victim. @throws {ProblemError} `drill.not-injected` if the target process is not running */
+/**
+ * The breakages that make up a fault on the victim.
+ * @throws {ProblemError} `drill.not-injected` if the target process is not running
+ */
 export async function breakagesOf(
   fault: FaultName,
   victim: DrillNode,

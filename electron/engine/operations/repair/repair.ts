@@ -104,7 +104,10 @@ export async function withLeavesFor({ site, leaves }: Repair, storedPki: Cluster
   return withNewLeaves(storedPki, site.spec, toIssue, now, signal);
 }
 
-/** Builds a standalone repair run, which ends with the health check. @throws {ProblemError} `repair.restore-unfinished`, `pki.*` */
+/**
+ * Builds a standalone repair run, which ends with the health check.
+ * @throws {ProblemError} `repair.restore-unfinished`, `pki.*`
+ */
 export async function repairDeployment(options: DeploymentOptions, repair: Repair, signal: AbortSignal): Promise<Deployment> {
   const { workspace, fleet, spec } = options;
   const { health, excused } = repair;

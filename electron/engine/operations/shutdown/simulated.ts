@@ -6,7 +6,10 @@ export const shutdownCommands: readonly SimulatedCommand[] = [{ program: 'system
 /** In real time, whatever the simulation's speed, so that the run has ended by then. */
 const delayMs = 60_000;
 
-/** `systemd-run --unit=UNIT --on-active=60 ... systemctl poweroff`. A simulated host has no power button, so it boots by itself. */
+/**
+ * `systemd-run --unit=UNIT --on-active=60 ... systemctl poweroff`. A simulated host has no power button, so it boots by
+ * itself.
+ */
 function schedulePowerOff(call: Call): number {
   const unit = call.argv.find((word) => word.startsWith('--unit='))?.slice('--unit='.length) ?? 'run';
   call.machine.setUnit(`${unit}.timer`, { active: 'active' });

@@ -10,7 +10,10 @@ export interface WordData {
   readonly [tag: string]: Text | readonly WordData[];
 }
 
-/** Adapts to a template that may lack some tags. Returns the values, and WordprocessingML to insert before the first paragraph. */
+/**
+ * Adapts to a template that may lack some tags. Returns the values, and WordprocessingML to insert before the first
+ * paragraph.
+ */
 type Adapt = (hasTag: (tag: string) => boolean) => { readonly values: WordData; readonly before: string };
 
 const templateError = z.object({ properties: z.object({ explanation: z.string() }) });

@@ -29,7 +29,10 @@ const timeoutSeconds = 30;
 const journalQuery = (count: number, ...filter: readonly string[]) =>
   run(timeoutSeconds, ['journalctl', ...filter, '--lines', String(count), '--no-pager', '--output', 'short-iso']);
 
-/** Reads the logs of system pods from the kubelet's files, which needs no API server. Application logs are private and left out. */
+/**
+ * Reads the logs of system pods from the kubelet's files, which needs no API server. Application logs are private and left
+ * out.
+ */
 function podLogsQuery(count: number, { network }: ClusterSpec) {
   const namespaces = ['kube-system', ...networkOf(network.plugin).namespaces];
   const nameFilters = namespaces.flatMap((namespace) => ['-o', '-name', `*_${namespace}_*.log`]).slice(1);
