@@ -8,7 +8,7 @@ export const bundleFields = {
   bundle: z.string(),
   /** The digest of its manifest, which the runner adds once it has opened the bundle. */
   manifest: digest.optional(),
-  /** The blockers that were accepted. */
+  /** The preflight blockers that the operator has accepted. */
   accepted: z.array(acceptance),
 };
 export type BundleFields = z.infer<z.ZodObject<typeof bundleFields>>;

@@ -19,27 +19,35 @@ import { stepId } from '../plan/step-draft.ts';
 import { kubernetesPaths, type Owned, programPaths, statePaths } from './planner/owned-paths.ts';
 import type { FoundCluster } from './operation.ts';
 
-const cleared = (what: ClearedResource['what'], ...of: string[]): ClearedResource => ({ kind: 'cleared', what, of });
+const cleared = (what: ClearedResource['what'], ...targets: string[]): ClearedResource => ({
+  kind: 'cleared',
+  what,
+  of: targets,
+});
 const noService = (unit: string): Resource => ({ kind: 'no-service', unit });
 
-type Cleaned = Pick<FoundCluster, 'spec' | 'cluster' | 'record'>;
+type CleanupTarget = Pick<FoundCluster, 'spec' | 'cluster' | 'record'>;
 
-const trees = (owned: readonly Owned[]): Resource[] => owned.map((paths) => cleared('tree', ...paths));
+const removeTrees = (owned: readonly Owned[]): Resource[] => owned.map((paths) => cleared('tree', ...paths));
 
-/** Whether Barque may clean a host: only if it has this cluster's mark, whatever else is on it. */
-const isMarked = ({ cluster }: Pick<FoundCluster, 'cluster'>, { facts }: SiteNode): boolean => facts.cluster === cluster;
+/** Barque cleans a host only if it has this cluster's marker, whatever else is on it. */
+const hasClusterMarker = ({ cluster }: Pick<FoundCluster, 'cluster'>, { facts }: SiteNode): boolean => facts.cluster === cluster;
 
 /**
- * Takes a cluster from a host: afterwards it is as it was before, but for what it was given and may keep (OS packages) and what somebody
- * else has changed since. What runs ends first, then what is mounted is taken off, and only then anything is deleted. What a host had before is
- * put back while the notes of it are there; they go last. There are no steps for a host without this cluster's mark.
+ * Plans the steps that return a host to its state before the deployment, except for installed OS packages and changes made by
+ * others. Processes are stopped first, then file systems are unmounted, and only then is anything deleted. The original files and
+ * settings are restored before Barque's state directory, which records them, is deleted. A host without this cluster's marker
+ * gets no steps.
  */
-export function cleaning(cluster: Cleaned, node: SiteNode, needs: readonly string[] = []): StepDraft[] {
-  if (!isMarked(cluster, node)) return [];
+export function cleaning(cluster: CleanupTarget, node: SiteNode, needs: readonly string[] = []): StepDraft[] {
+  if (!hasClusterMarker(cluster, node)) return [];
   const { spec } = cluster;
   const step = { phase: 'leave', node } as const;
   const backups: Resource[] = node.master
-    ? [{ kind: 'moved', from: layout.backups, to: keptBackups(cluster) }, cleared('tree', keptBackups(cluster), '*.part')]
+    ? [
+        { kind: 'moved', from: layout.backups, to: preservedBackupsPath(cluster) },
+        cleared('tree', preservedBackupsPath(cluster), '*.part'),
+      ]
     : [];
   return [
     {
@@ -47,23 +55,23 @@ export function cleaning(cluster: Cleaned, node: SiteNode, needs: readonly strin
       kind: leaving.clean,
       needs,
       risk: 'irreversible',
-      resources: [...ended(spec, node), ...trees(kubernetesPaths(spec, node))],
+      resources: [...stopAndRelease(spec, node), ...removeTrees(kubernetesPaths(spec, node))],
     },
-    { ...step, kind: leaving.asBefore, needs: [stepId(leaving.clean, node)], resources: asBefore(spec, node) },
+    { ...step, kind: leaving.asBefore, needs: [stepId(leaving.clean, node)], resources: restoreHostSettings(spec, node) },
     {
       ...step,
       kind: leaving.forget,
       needs: [stepId(leaving.asBefore, node)],
       risk: 'irreversible',
-      resources: [...backups, ...trees([...programPaths(spec), ...statePaths])],
+      resources: [...backups, ...removeTrees([...programPaths(spec), ...statePaths])],
     },
   ];
 }
 
-/** Ends what runs, and frees what it has in use. */
-function ended({ network, runtime }: ClusterSpec, { storage }: SiteNode): Resource[] {
+/** Stops services and pods, and releases their mounts, NICs, routes and firewall rules. */
+function stopAndRelease({ network, runtime }: ClusterSpec, { storage }: SiteNode): Resource[] {
   return [
-    // first of all: it would start again what is ended
+    // first, because it would restart the stopped pods
     noService(layout.kubeletUnit),
     cleared('pods', layout.containerdSocket),
     cleared('rules', 'KUBE-|CNI-', layout.containerdSocket),
@@ -73,9 +81,9 @@ function ended({ network, runtime }: ClusterSpec, { storage }: SiteNode): Resour
     ...registryChoices.flatMap(({ leftovers }) => leftovers.filter(({ kind }) => kind === 'no-service')),
     ...[scheduledBackups, autoRenewal].flatMap(({ timer, service }) => [timer, service]).map(noService),
     ...['barque-time.service', runtimeOf(runtime).unit].map(noService),
-    // the site may have mounts of its own beside these
-    ...[`${storage.kubelet}/pods`, `${storage.kubelet}/plugins/kubernetes.io`, `${storage.containerd}/tmpmounts`].map((below) =>
-      cleared('mounts', below),
+    // the operator may have other mounts next to these
+    ...[`${storage.kubelet}/pods`, `${storage.kubelet}/plugins/kubernetes.io`, `${storage.containerd}/tmpmounts`].map(
+      (directory) => cleared('mounts', directory),
     ),
     ...(storage.kubelet === defaultStorage.kubelet ? [cleared('mounts', `${storage.kubelet}/plugins`)] : []),
     cleared('mounts', `${layout.run}/containerd`),
@@ -86,10 +94,10 @@ function ended({ network, runtime }: ClusterSpec, { storage }: SiteNode): Resour
 }
 
 /** Where a master's scheduled backups go when its host is cleaned. A later cluster must neither count nor prune them. */
-const keptBackups = ({ cluster, record }: Cleaned): string =>
+const preservedBackupsPath = ({ cluster, record }: CleanupTarget): string =>
   `${layout.state}-backups-${(record.seen?.uid ?? cluster).replace(/\W/g, '').slice(0, 8)}`;
 
-const asBefore = (spec: ClusterSpec, node: SiteNode): Resource[] => [
+const restoreHostSettings = (spec: ClusterSpec, node: SiteNode): Resource[] => [
   ...['/etc/hosts', ...hostsTemplates.filter((path) => node.facts.present.includes(path))].map((path) => ({
     ...{ kind: 'block' as const, path, block: 'barque', lines: [] },
   })),

@@ -1,4 +1,4 @@
-// What an operation declares for the UI, which tests no operation's name.
+// What an operation declares for the UI, so that the UI never branches on an operation's name.
 import type { Language, Words } from '../model/language.ts';
 import type { ProblemCode } from '../problems/problem.ts';
 
@@ -7,7 +7,7 @@ export interface DialogTexts<Request> {
   readonly offer: string;
   readonly title: (request: Request, formatTime: (at: number) => string) => string;
   readonly lead: (request: Request) => string;
-  /** The button that starts it; by default `offer` without its ellipsis. */
+  /** The label of the confirm button; by default `offer` without its ellipsis. */
   readonly confirm?: (request: Request) => string;
 }
 
@@ -20,7 +20,7 @@ type Flag<Request> = Request extends unknown
 export interface DialogField<Name extends string> {
   readonly name: Name;
   readonly label: Words;
-  /** The refusals that it overrides. With them it is a button that appears after one of them; without them, a checkbox. */
+  /** The problems that this field overrides. If set, the field is a button shown after one of them; otherwise a checkbox. */
   readonly overrides?: readonly ProblemCode[];
 }
 
@@ -29,7 +29,7 @@ export interface Dialog<Request> extends Readonly<Record<Language, DialogTexts<R
   readonly fields?: readonly DialogField<Flag<Request>>[];
   /** A name must be typed even if no single step is irreversible. */
   readonly isIrreversible?: true;
-  /** The nodes whose data is lost. If it is one, its name is typed instead of the cluster's. */
+  /** The nodes whose data is erased. For a single node, the user types its name instead of the cluster's. */
   readonly erasedNodes?: (request: Request) => readonly string[];
   /** The plan can be saved as a change request. */
   readonly offersChangeRequest?: true;
@@ -39,7 +39,7 @@ export interface Dialog<Request> extends Readonly<Record<Language, DialogTexts<R
 export interface RunResult {
   /** The page that it links to. By default the nodes if the run names some, or else the overview. */
   readonly next?: 'overview' | 'hand-over' | 'confirm' | 'node-status' | 'backups' | 'certificates';
-  /** The state that it leaves, or what remains to be done. */
+  /** A note on the resulting state, or on what remains to be done. */
   readonly note?: Words;
 }
 
@@ -47,10 +47,13 @@ export interface RunResult {
 export interface RunDisplay {
   /** For a run without a variant. */
   readonly result?: RunResult;
-  /** For the others, by their variants. */
+  /** For runs with a variant, keyed by the variant. */
   readonly variantResults?: Readonly<Record<string, RunResult>>;
-  /** Its goal is a healthy cluster, so the overview of a healthy one does not report that it failed. */
+  /** The operation's goal is a healthy cluster, so the overview hides its failure once the cluster is healthy. */
   readonly restoresHealth?: true;
-  /** The first release did not store a run's operation: the titles of the first steps of its runs, or `default` for all others. */
+  /**
+   * Identifies runs of the first release, which stored no operation name: by the title of the first step, or `default` for all
+   * other runs.
+   */
   readonly unnamedRuns?: readonly string[] | 'default';
 }

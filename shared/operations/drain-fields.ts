@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { DialogField } from './dialog.ts';
 
-/** How the request of a rolling update says whether its nodes are drained. */
+/** The drain options in the request of a rolling update. */
 export const drainFields = {
-  /** Pods stay on a node during its turn. */
+  /** Pods stay on a node while it is updated. */
   skipDrain: z.boolean().optional(),
   /** Pods without a controller may be lost. */
   losePods: z.boolean().optional(),

@@ -21,15 +21,28 @@ import type { FoundCluster } from './operation.ts';
 import { arch as architecture } from '../model/scalars.ts';
 import { updateEndpointHosts } from './planner/endpoint-hosts.ts';
 
-/** The cluster without the nodes that leave; undefined if no reached master remains. */
-export function stayingSite(cluster: FoundCluster, stays: (node: NamedNode) => boolean): Site | undefined {
-  const [nodes, masters, unreachable] = [cluster.nodes.filter(stays), cluster.masters.filter(stays), cluster.away.filter(stays)];
-  const first = stays(cluster.first) ? cluster.first : masters[0];
+/** Builds the site without the removed nodes; undefined if no reachable master remains. */
+export function stayingSite(cluster: FoundCluster, remains: (node: NamedNode) => boolean): Site | undefined {
+  const [nodes, masters, unreachable] = [
+    cluster.nodes.filter(remains),
+    cluster.masters.filter(remains),
+    cluster.away.filter(remains),
+  ];
+  const first = remains(cluster.first) ? cluster.first : masters[0];
   const scope = { kind: 'create', founded: true, serving: new Set<string>() } as const;
   return (
     first && {
-      ...{ ...cluster, nodes, masters, away: unreachable, first, founder: first, scope, bundle: nominal(cluster.spec) },
-      workers: cluster.workers.filter(stays),
+      ...{
+        ...cluster,
+        nodes,
+        masters,
+        away: unreachable,
+        first,
+        founder: first,
+        scope,
+        bundle: placeholderManifest(cluster.spec),
+      },
+      workers: cluster.workers.filter(remains),
       spec: {
         ...cluster.spec,
         nodes: cluster.spec.nodes.filter(({ name }) => [...nodes, ...unreachable].some((node) => node.name === name)),
@@ -38,66 +51,68 @@ export function stayingSite(cluster: FoundCluster, stays: (node: NamedNode) => b
   );
 }
 
-/** A manifest with the names of all parts that a spec needs. The planner refers to them, but nothing is sent. */
-function nominal(spec: ClusterSpec): BundleManifest {
+/**
+ * Builds a placeholder manifest with the names of all parts that a spec needs. The planner refers to them, but nothing is sent.
+ */
+function placeholderManifest(spec: ClusterSpec): BundleManifest {
   const { kubernetes, images, binaries } = wantedOf(spec);
-  const none = { digest: `sha256:${'0'.repeat(64)}`, size: 0 };
+  const emptyBlob = { digest: `sha256:${'0'.repeat(64)}`, size: 0 };
   return {
     schema: 'barque-bundle/v1',
     kubernetes,
     parts: architecture.options.flatMap((arch) => [
-      ...images.map((name) => ({ kind: 'image' as const, name: `${name}:none`, arch, ...none, blobs: [] })),
+      ...images.map((name) => ({ kind: 'image' as const, name: `${name}:none`, arch, ...emptyBlob, blobs: [] })),
       ...binaries.map((name) => ({
-        ...{ kind: 'binary' as const, name, version: '', arch, ...none },
+        ...{ kind: 'binary' as const, name, version: '', arch, ...emptyBlob },
         compression: 'none' as const,
-        installed: none,
+        installed: emptyBlob,
       })),
     ]),
   };
 }
 
-/** The steps with documents that name other nodes. */
-const lists = (site: Site, mastersLeft: boolean): (StepDraft & { readonly names: Naming })[] =>
+/** The steps whose configuration files list other nodes. */
+const stepsListingNodes = (site: Site, removesMasters: boolean): (StepDraft & { readonly names: Naming })[] =>
   [...prepare(site), ...packages(site), ...endpoint(site), ...handOver(site)].flatMap((draft) => {
     const { names } = draft;
-    return names && (names.whom === 'nodes' || (names.whom === 'masters' && mastersLeft)) ? [{ ...draft, names }] : [];
+    return names && (names.whom === 'nodes' || (names.whom === 'masters' && removesMasters)) ? [{ ...draft, names }] : [];
   });
 
-/** Updates the lists of nodes on the nodes that stay, and then tests the cluster. */
-export function following(site: Site, mastersLeft: boolean, needs: readonly StepId[]): StepDraft[] {
-  const { nodes, away, trust: keys, spec } = site;
-  // nodes that are unreachable would be removed from the trusted keys
-  const trusting = keys === undefined || away.length > 0 ? [] : trust(site);
+/** Updates the node lists in the configuration of the remaining nodes, and then runs the health checks. */
+export function following(site: Site, removesMasters: boolean, needs: readonly StepId[]): StepDraft[] {
+  const { nodes, away: unreachable, trust: keys, spec } = site;
+  // skipped while nodes are unreachable, because their keys would no longer be trusted
+  const trustSteps = keys === undefined || unreachable.length > 0 ? [] : trust(site);
   const steps = nodes.map((node): StepDraft => ({
     phase: 'leave',
     kind: leaving.follow,
     node,
     needs,
     resources: [
-      ...lists(site, mastersLeft)
+      ...stepsListingNodes(site, removesMasters)
         .filter((draft) => draft.node === node)
         .flatMap(({ names }) => names.resources)
-        // there is no bundle, and what runs has its images
+        // there is no bundle, and the running pods already have their images
         .filter(({ kind }) => kind !== 'images'),
-      ...trusting.filter((draft) => draft.node === node).flatMap(({ resources }) => resources),
-      ...(mastersLeft && spec.time.source === 'first-master' && site.first.facts.present.includes(chronyd)
+      ...trustSteps.filter((draft) => draft.node === node).flatMap(({ resources }) => resources),
+      ...(removesMasters && spec.time.source === 'first-master' && site.first.facts.present.includes(chronyd)
         ? time.resources(spec.time, placeOf(site), node)
         : []),
     ],
   }));
-  const all = [...steps, ...(mastersLeft ? updateEndpointHosts(site, needs) : [])];
+  const all = [...steps, ...(removesMasters ? updateEndpointHosts(site, needs) : [])];
   return [...all, ...healthChecksAfter(site, all)];
 }
 
-/** The ids of the steps that nodes which are unreachable have missed. The next apply runs them. */
-export function missedByUnreachable(site: Site, mastersLeft: boolean): StepId[] {
-  const { away, nodes, trust: keys } = site;
-  if (away.length === 0) return [];
-  const drafts = lists(site, mastersLeft);
-  const missed = away.flatMap((node) => {
+/** The ids of the steps that unreachable nodes have missed. The next apply runs them. */
+export function missedByUnreachable(site: Site, removesMasters: boolean): StepId[] {
+  const { away: unreachable, nodes, trust: keys } = site;
+  if (unreachable.length === 0) return [];
+  const drafts = stepsListingNodes(site, removesMasters);
+  const missed = unreachable.flatMap((node) => {
     const kinds = drafts.filter((draft) => draft.node.master === node.master).map(({ kind }) => kind);
     return [core.prepare, ...kinds].map((kind) => stepId(kind, node));
   });
-  const trusting = keys === undefined ? [] : [...nodes, ...away].map((node) => stepId(core.trust, node));
-  return [...new Set([...missed, ...trusting])];
+  const trustStepIds = keys === undefined ? [] : [...nodes, ...unreachable].map((node) => stepId(core.trust, node));
+  return [...new Set([...missed, ...trustStepIds])];
 }

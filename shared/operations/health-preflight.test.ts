@@ -8,39 +8,48 @@ import { healthPreflight } from './health-preflight.ts';
 
 const scheduler = [manifestPath(layout, 'kube-scheduler'), 'kube-scheduler'] as const;
 const kubelet = [layout.kubeletConfig, layout.kubeletUnit] as const;
-const restart: Resource = { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [] };
-const pods = (component: string): Resource => ({
+const restartKubelet: Resource = { kind: 'service', unit: layout.kubeletUnit, started: true, watch: [] };
+const awaitStaticPod = (component: string): Resource => ({
   ...{ kind: 'static-pods', node: 'm1', pods: [{ component, watch: [] }] },
   ...{ graceSeconds: 1, timeoutSeconds: 1 },
 });
-const written: Resource = { kind: 'file', path: layout.kubeletConfig, mode: 0o644, content: '' };
+const writeConfig: Resource = { kind: 'file', path: layout.kubeletConfig, mode: 0o644, content: '' };
 
 test.each<[string, readonly [string, string], Resource[], 'refused' | 'warnings']>([
-  ['waits for its static pod', scheduler, [pods('kube-scheduler')], 'refused'],
-  ['restarts its unit', kubelet, [restart], 'refused'],
-  ['writes it before the restart', kubelet, [written, restart], 'warnings'],
-  ['restarts something else', scheduler, [pods('kube-apiserver'), restart], 'warnings'],
-])('a lost file, and an operation that %s', (_, [path, user], changes, expected) => {
-  const found = problem('drift.file-lost', { path, how: 'missing', user }, { host: 'm1' });
-  const lost = warning('reboot', found, {
+  ['blocks an operation that waits for its static pod', scheduler, [awaitStaticPod('kube-scheduler')], 'refused'],
+  ['blocks an operation that restarts its unit', kubelet, [restartKubelet], 'refused'],
+  ['only warns if the operation rewrites it before the restart', kubelet, [writeConfig, restartKubelet], 'warnings'],
+  [
+    'only warns if the operation restarts another component',
+    scheduler,
+    [awaitStaticPod('kube-apiserver'), restartKubelet],
+    'warnings',
+  ],
+])('a missing file %s', (_, [path, user], changes, expected) => {
+  const finding = problem('drift.file-lost', { path, how: 'missing', user }, { host: 'm1' });
+  const diagnosis = warning('reboot', finding, {
     fix: { kind: 'file', why: 'lost', file: { path, user, kind: 'config', required: true } },
   });
-  const result = healthPreflight([lost], {
+  const result = healthPreflight([diagnosis], {
     layoutOn: () => layout,
     changesOn: () => changes,
     isResumed: false,
     protectsEdits: false,
   });
-  expect(result).toEqual({ refused: [], warnings: [], [expected]: [found] });
+  expect(result).toEqual({ refused: [], warnings: [], [expected]: [finding] });
 });
 
-test('a stopped kubelet refuses the restart of a static pod, unless it is started first', () => {
+test('a stopped kubelet blocks the restart of a static pod, unless the kubelet is started first', () => {
   const stopped = critical(
     'works',
     problem('drift.unit-stopped', { unit: layout.kubeletUnit, state: 'inactive' }, { host: 'm1' }),
   );
-  const refusals = (...changes: Resource[]) =>
+  const countRefusals = (...changes: Resource[]) =>
     healthPreflight([stopped], { layoutOn: () => layout, changesOn: () => changes, isResumed: false, protectsEdits: false })
       .refused.length;
-  expect([refusals(pods('etcd'), restart), refusals(restart, pods('etcd')), refusals(written)]).toEqual([1, 0, 0]);
+  expect([
+    countRefusals(awaitStaticPod('etcd'), restartKubelet),
+    countRefusals(restartKubelet, awaitStaticPod('etcd')),
+    countRefusals(writeConfig),
+  ]).toEqual([1, 0, 0]);
 });

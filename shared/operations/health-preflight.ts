@@ -12,41 +12,48 @@ import { type HostLayout, manifestPath } from '../model/host-layout.ts';
 export interface Intended extends Pick<Operation<unknown>, 'restarts'> {
   /** The resources that differ on a host, and will be applied. */
   readonly changesOn: (host: string) => readonly Resource[];
-  /** Undefined for a host that is no node, or that was not reached. */
+  /** Undefined for a host that is not a node, or is unreachable. */
   readonly layoutOn: (host: string) => HostLayout | undefined;
-  /** An earlier attempt may itself have left files out of place. */
+  /** Whether the run is resumed. The earlier attempt may itself have moved files. */
   readonly isResumed: boolean;
-  /** Whether a manual edit that it would overwrite stops it. It is named in either case. */
+  /** Whether overwriting a manual edit blocks the operation. Otherwise it is a warning. */
   readonly protectsEdits: boolean;
 }
 
-/** More findings are left to the status. */
-const mostWarnings = 20;
+/** Further findings are shown only by the status. */
+const maxWarnings = 20;
 
-/** What the health check means for an operation. What was wrong before it is named, and stops it only if it would turn that into an outage. */
-export function healthPreflight(diagnoses: readonly Diagnosis[], intended: Intended): Record<'refused' | 'warnings', Problem[]> {
-  const lost = diagnoses.flatMap(({ fix, problem: { host = '' } }) => {
-    const layout = intended.layoutOn(host);
+/**
+ * Sorts health findings into blockers and warnings. An existing fault blocks an operation only if the operation would turn it
+ * into an outage.
+ */
+export function healthPreflight(diagnoses: readonly Diagnosis[], operation: Intended): Record<'refused' | 'warnings', Problem[]> {
+  const overwrittenEdits = diagnoses.flatMap(({ fix, problem: { host = '' } }) => {
+    const layout = operation.layoutOn(host);
     if (layout === undefined || fix?.kind !== 'file' || fix.why !== 'edited') return [];
     const { path } = fix.file;
-    return intended.changesOn(host).some((resource) => writes(layout, resource, path))
+    return operation.changesOn(host).some((resource) => writesFile(layout, resource, path))
       ? [problem('drift.edit-overwritten', { path }, { host })]
       : [];
   });
-  // an operation declares the states that it is for
+  // the cluster's state is checked separately, against the operation's `allowedIn`
   const faults = diagnoses.filter(({ severity, problem: { code } }) => severity !== 'advice' && code !== 'health.cluster-state');
   const isEndpointDown = faults.some(({ problem: { code } }) => code === 'health.endpoint-down');
-  const blockers = faults.filter((one) => blocks(one, intended, isEndpointDown));
-  const others = faults.filter((one) => !blockers.includes(one)).slice(0, mostWarnings);
+  const blockers = faults.filter((one) => blocksOperation(one, operation, isEndpointDown));
+  const others = faults.filter((one) => !blockers.includes(one)).slice(0, maxWarnings);
   return {
-    refused: [...blockers.map(({ problem: found }) => asReleased(found)), ...(intended.protectsEdits ? lost : [])],
-    warnings: [...others.map(({ problem: found }) => found), ...(intended.protectsEdits ? [] : lost)],
+    refused: [
+      ...blockers.map(({ problem: finding }) => withReleasedCode(finding)),
+      ...(operation.protectsEdits ? overwrittenEdits : []),
+    ],
+    warnings: [...others.map(({ problem: finding }) => finding), ...(operation.protectsEdits ? [] : overwrittenEdits)],
   };
 }
 
 /**
- * The same steps, whose last health checks do not wait for the nodes that were down before, unless a step starts them. The preflight names these.
- * @param nodes with the names that Kubernetes has for them
+ * Makes the final health checks ignore nodes that were already down, unless a step starts them. The preflight warns about these
+ * nodes.
+ * @param nodes with their Kubernetes node names
  */
 export function excusingNodes(
   diagnoses: readonly Diagnosis[],
@@ -55,31 +62,31 @@ export function excusingNodes(
 ): StepDraft[] {
   const isDown = (host: string, layout: HostLayout): boolean =>
     diagnoses.some(
-      ({ problem: { code, params, host: on } }) =>
-        on === host &&
+      ({ problem: { code, params, host: affectedHost } }) =>
+        affectedHost === host &&
         (code === 'health.node-not-ready' || (code === 'drift.unit-stopped' && params['unit'] === layout.kubeletUnit)),
     );
-  const starts = (one: Resource, layout: HostLayout): boolean =>
+  const startsKubelet = (one: Resource, layout: HostLayout): boolean =>
     one.kind === 'rebooted' || (one.kind === 'service' && one.unit === layout.kubeletUnit);
-  const down = nodes.filter(
+  const downNodes = nodes.filter(
     ({ name, layout }) =>
       isDown(name, layout) &&
-      !steps.some(({ node, resources }) => node.name === name && resources.some((one) => starts(one, layout))),
+      !steps.some(({ node, resources }) => node.name === name && resources.some((one) => startsKubelet(one, layout))),
   );
-  if (down.length === 0) return [...steps];
-  const isUp = ({ name }: HealthCheckHost): boolean => !down.some((one) => one.name === name);
-  const excused = (resource: Resource): Resource => {
+  if (downNodes.length === 0) return [...steps];
+  const isUp = ({ name }: HealthCheckHost): boolean => !downNodes.some((one) => one.name === name);
+  const ignoreDownNodes = (resource: Resource): Resource => {
     if (resource.kind !== 'proof') return resource;
-    const { proof } = resource;
-    if (proof.name === 'nodes-ready') return { ...resource, proof: { ...proof, nodes: proof.nodes.filter(isUp) } };
-    if (proof.name !== 'system-pods-ready') return resource;
-    const away = [...(proof.away ?? []), ...down.map(({ hostname }) => hostname)];
-    return { ...resource, proof: { ...proof, away, hosts: (proof.hosts ?? []).filter(isUp) } };
+    const { proof: check } = resource;
+    if (check.name === 'nodes-ready') return { ...resource, proof: { ...check, nodes: check.nodes.filter(isUp) } };
+    if (check.name !== 'system-pods-ready') return resource;
+    const ignoredNodes = [...(check.away ?? []), ...downNodes.map(({ hostname }) => hostname)];
+    return { ...resource, proof: { ...check, away: ignoredNodes, hosts: (check.hosts ?? []).filter(isUp) } };
   };
-  return steps.map((step) => (step.phase === 'verify' ? { ...step, resources: step.resources.map(excused) } : step));
+  return steps.map((step) => (step.phase === 'verify' ? { ...step, resources: step.resources.map(ignoreDownNodes) } : step));
 }
 
-function writes(layout: HostLayout, resource: Resource, path: string): boolean {
+function writesFile(layout: HostLayout, resource: Resource, path: string): boolean {
   // an upgrade changes single flags in it, and keeps the others
   if (path === layout.kubeletFlags) return false;
   if (resource.kind === 'file' || resource.kind === 'absent') return resource.path === path;
@@ -91,10 +98,10 @@ function writes(layout: HostLayout, resource: Resource, path: string): boolean {
 }
 
 /**
- * Whether changes restart or await the unit or static pod that needs a lost file, and none of them writes it. While the endpoint is down,
- * its pod may be the one that is lost, and no restart of another one can be verified.
+ * Whether the changes restart or wait for a unit or static pod whose file is missing, without rewriting that file. While the
+ * endpoint is down, the missing manifest may be the endpoint's own, and then no other restart can be verified.
  */
-function startsWithout(
+function startsWithoutFile(
   layout: HostLayout,
   { path, user }: TrackedFile,
   changes: readonly Resource[],
@@ -106,22 +113,22 @@ function startsWithout(
     one.kind === 'service' ? one.unit === user : one.kind === 'static-pods' && one.pods.some(isAwaited);
   const checksVip = (one: Resource): boolean => one.kind === 'proof' && one.proof.name === 'single-vip';
   const isNeeded = changes.some(starts) || (isEndpointDown && path.startsWith(layout.staticPods) && changes.some(checksVip));
-  return isNeeded && !changes.some((one) => writes(layout, one, path) || (one.kind === 'moved' && one.to === path));
+  return isNeeded && !changes.some((one) => writesFile(layout, one, path) || (one.kind === 'moved' && one.to === path));
 }
 
-/** Whether changes end a static pod before they start the kubelet, which alone would start it again. */
+/** Whether the changes stop a static pod before they start the kubelet, which is needed to restart it. */
 const needsKubelet = (layout: HostLayout, changes: readonly Resource[]): boolean =>
   changes.find((one) => one.kind === 'static-pods' || (one.kind === 'service' && one.unit === layout.kubeletUnit))?.kind ===
   'static-pods';
 
-function blocks(
+function blocksOperation(
   { question, blocksRestart, fix, problem: { code, params, host = '' } }: Diagnosis,
   { restarts, changesOn, layoutOn, isResumed }: Intended,
   isEndpointDown: boolean,
 ): boolean {
   const [changes, layout] = [changesOn(host), layoutOn(host)];
   const isLost = fix?.kind === 'file' && fix.why !== 'edited';
-  if (layout && isLost && fix.why === 'lost' && !isResumed && startsWithout(layout, fix.file, changes, isEndpointDown))
+  if (layout && isLost && fix.why === 'lost' && !isResumed && startsWithoutFile(layout, fix.file, changes, isEndpointDown))
     return true;
   if (
     layout &&
@@ -135,15 +142,15 @@ function blocks(
   if (isLost && question === 'reboot') return !isResumed;
   // the rolling update itself waits for the other API servers and for the quorum
   if (code === 'health.single-point') return !isResumed && [params['lacks']].flat().includes('endpoint');
-  // a mount may be made in ways that are not looked at
+  // a mount may be made persistent in ways that the health check does not detect
   if (restarts === 'hosts') return question === 'reboot' && code !== 'health.mount-transient';
   return blocksRestart === true || code === 'drift.manifest-copy';
 }
 
-/** An apply has always refused a renamed host with this problem. */
-function asReleased(found: Problem): Problem {
-  const { code, params, host } = found;
+/** Maps a renamed host to the problem code that apply has always reported for it. */
+function withReleasedCode(finding: Problem): Problem {
+  const { code, params, host } = finding;
   return code === 'health.host-renamed' && params['where'] === 'now'
     ? problem('cluster.host-renamed', { found: String(params['found']), expected: String(params['expected']) }, { host })
-    : found;
+    : finding;
 }

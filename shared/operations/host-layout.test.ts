@@ -19,9 +19,9 @@ import { restore } from './restore/restore.ts';
 import { shutDown } from './shutdown/shut-down.ts';
 import { start } from './start/start.ts';
 
-const [name, ordered] = ['20260131-093005', '20260131-103005'];
+const [name, requestedAt] = ['20260131-093005', '20260131-103005'];
 
-function clusterWith(topology: 'external' | 'stacked', layoutOf: (node: SiteNode) => HostLayout): FoundCluster {
+function buildCluster(topology: 'external' | 'stacked', layoutOf: (node: SiteNode) => HostLayout): FoundCluster {
   const found = foundWith(specOf({ topology, masters: 3, workers: 2 }));
   const nodes = found.nodes.map((node): SiteNode => {
     const layout = layoutOf(node);
@@ -38,16 +38,16 @@ function clusterWith(topology: 'external' | 'stacked', layoutOf: (node: SiteNode
 }
 
 /** A step or a query, by the host that runs it. */
-type Work = readonly { readonly host: string; readonly what: unknown }[];
+type HostCommands = readonly { readonly host: string; readonly what: unknown }[];
 
 const respond: Respond = ({ argv }) => {
   if (argv[0] === 'test') return { status: argv.some((word) => word.endsWith('/etcdutl')) ? 0 : 1, output: '' };
   return { status: 0, output: argv.includes('json') ? '{"items":[]}' : '' };
 };
 
-const planned =
+const planOperation =
   <Request>(planner: Planner<Request>, request: Request) =>
-  (cluster: FoundCluster): Work => {
+  (cluster: FoundCluster): HostCommands => {
     const { steps, cleanup = [] } = planWith(planner, cluster, request, respond);
     expect(steps).not.toEqual([]);
     return [
@@ -56,37 +56,37 @@ const planned =
     ];
   };
 
-const renewed =
+const planRenewalWith =
   (strategy: RenewalStrategy) =>
-  (cluster: FoundCluster): Work =>
+  (cluster: FoundCluster): HostCommands =>
     planRenewal(cluster, { groups: leafGroups, nodes: cluster.nodes.map((node) => node.name) }, strategy).steps.map(
       ({ host, resources }) => ({ host, what: resources }),
     );
 
 const operations = Object.entries({
-  backup: planned(backUp, { operation: 'back-up', name: ordered }),
-  restore: planned(restore, { operation: 'restore', backup: name, ordered, cluster: 'demo' }),
-  defrag: planned(defrag, { operation: 'defrag', ordered }),
-  drain: planned(maintenance, { operation: 'node-maintenance', action: 'drain', nodes: ['w1', 'w2'] }),
-  uncordon: planned(maintenance, { operation: 'node-maintenance', action: 'uncordon', nodes: ['w1'] }),
-  reboot: planned(reboot, { operation: 'reboot', ordered, command: 'true' }),
-  'rolling renewal': renewed('in-turns'),
-  'renewal after expiry': renewed('together'),
-  shutdown: planned(shutDown, { operation: 'shut-down', powerOff: true }),
-  start: planned(start, { operation: 'start' }),
-  drill: planned(drill, { operation: 'drill', ordered }),
+  backup: planOperation(backUp, { operation: 'back-up', name: requestedAt }),
+  restore: planOperation(restore, { operation: 'restore', backup: name, ordered: requestedAt, cluster: 'demo' }),
+  defrag: planOperation(defrag, { operation: 'defrag', ordered: requestedAt }),
+  drain: planOperation(maintenance, { operation: 'node-maintenance', action: 'drain', nodes: ['w1', 'w2'] }),
+  uncordon: planOperation(maintenance, { operation: 'node-maintenance', action: 'uncordon', nodes: ['w1'] }),
+  reboot: planOperation(reboot, { operation: 'reboot', ordered: requestedAt, command: 'true' }),
+  'rolling renewal': planRenewalWith('in-turns'),
+  'renewal after expiry': planRenewalWith('together'),
+  shutdown: planOperation(shutDown, { operation: 'shut-down', powerOff: true }),
+  start: planOperation(start, { operation: 'start' }),
+  drill: planOperation(drill, { operation: 'drill', ordered: requestedAt }),
 });
 
 describe.each(['external', 'stacked'] as const)('with %s etcd', (topology) => {
-  test.each(operations)("%s names none of Barque's paths on hosts with another layout", (_, workOf) => {
-    expect(barquePathsIn(workOf(clusterWith(topology, () => barqueLayout)))).not.toEqual([]);
-    expect(barquePathsIn(workOf(clusterWith(topology, () => foreignLayout)))).toEqual([]);
+  test.each(operations)("%s uses none of Barque's default paths on hosts with another layout", (_, listCommands) => {
+    expect(barquePathsIn(listCommands(buildCluster(topology, () => barqueLayout)))).not.toEqual([]);
+    expect(barquePathsIn(listCommands(buildCluster(topology, () => foreignLayout)))).toEqual([]);
   });
 
-  test.each(operations)('%s uses the layout of the host that runs each command', (_, workOf) => {
+  test.each(operations)('%s uses the layout of the host that runs each command', (_, listCommands) => {
     for (const host of ['m1', 'm2', 'w1']) {
-      const work = workOf(clusterWith(topology, (node) => (node.name === host ? foreignLayout : barqueLayout)));
-      expect(barquePathsIn(work.filter((one) => one.host === host))).toEqual([]);
+      const commands = listCommands(buildCluster(topology, (node) => (node.name === host ? foreignLayout : barqueLayout)));
+      expect(barquePathsIn(commands.filter((one) => one.host === host))).toEqual([]);
     }
   });
 });

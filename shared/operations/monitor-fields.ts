@@ -1,10 +1,10 @@
 import { z } from 'zod';
 
-/** Each is called twice a second. */
+/** Each Service is probed twice a second. */
 export const mostServices = 20;
 export const serviceName = z.string().regex(/^[a-z0-9-]{1,63}\/[a-z0-9-]{1,63}$/);
 
-/** How a request names what is measured during its run, besides the API and DNS. */
+/** The request fields that select what is monitored during a run, besides the API and DNS. */
 export const monitorFields = {
   /** Each as `namespace/name`. */
   services: z.array(serviceName).max(mostServices).optional(),

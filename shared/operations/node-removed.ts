@@ -1,7 +1,10 @@
 import type { CommandResource } from '../plan/resources/command.ts';
 import { type HostLayout, adminKubectl, kubectl } from '../model/host-layout.ts';
 
-/** Kubernetes has no node of this name. @param unit the name of the command that removes it */
+/**
+ * Deletes a Node object.
+ * @param unit the unit name of the command
+ */
 export const nodeRemoved = (layout: HostLayout, hostname: string, unit: string): CommandResource => ({
   kind: 'command',
   unit,
@@ -13,8 +16,8 @@ export const nodeRemoved = (layout: HostLayout, hostname: string, unit: string):
 });
 
 /**
- * A namespace has no pods of a node that was removed. Kubernetes deletes them by itself, but only after a minute, and until then they
- * count as pods that are not Ready (pkg/controller/podgc).
+ * Force-deletes a removed node's pods in a namespace. The pod garbage collector does so only after a minute, and until then they
+ * count as not Ready (pkg/controller/podgc).
  */
 export function podsRemoved(layout: HostLayout, hostname: string, namespace: string, unit: string): CommandResource {
   const pods = ['pods', '--namespace', namespace, `--field-selector=spec.nodeName=${hostname}`];

@@ -18,12 +18,12 @@ import type { ClusterCondition } from '../cluster/condition.ts';
 import type { RunEvent } from './run/event.ts';
 
 /**
- * Whether an operation begins with a backup. `required`: it is refused without one. `if-etcd-answers`: the same, unless there is nothing to
- * take one from. `if-possible`: without one there is a warning.
+ * Whether an operation begins with a backup. `required`: it is refused without one. `if-etcd-answers`: the same, unless no etcd
+ * member answers. `if-possible`: a missing backup is only a warning.
  */
 export type BackupPolicy = 'required' | 'if-etcd-answers' | 'if-possible' | 'none';
 
-/** An existing cluster as it was found now. */
+/** An existing cluster as it was just observed. */
 export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly record: ClusterRecord;
   readonly state: ClusterState;
@@ -34,9 +34,9 @@ export interface FoundCluster extends Omit<Site, 'bundle' | 'scope'> {
   readonly bundle?: BundleManifest | undefined;
   /** The backups in the workspace, oldest first. */
   readonly backups: readonly Backup[];
-  /** The fingerprint of the key for Secrets that the masters have, if they have one. */
+  /** The fingerprint of the masters' encryption key for Secrets, if they have one. */
   readonly secretsKey?: string | undefined;
-  /** Whether it was ended before: what is left of it are hosts that were unreachable then. */
+  /** Whether the cluster was deleted. Only hosts that were unreachable during the reset remain. */
   readonly isEnded?: boolean;
 }
 
@@ -49,69 +49,69 @@ export interface CleanupStep extends Omit<StepDraft, 'needs'> {
   readonly after: StepId;
   /** It does not run if this step has succeeded, which undoes the same. */
   readonly unless?: StepId;
-  /** Nothing else ends it: a run that is cancelled still cleans up. */
+  /** The only limit on the step: cancelling a run does not cancel its clean-up. */
   readonly timeoutSeconds: number;
-  /** Whether a lost host is waited for. By default the step fails at once. */
+  /** Whether to wait for an unreachable host. By default the step fails at once. */
   readonly awaitsHost?: true;
 }
 
-/** What an operation will do. */
+/** The result of planning an operation. */
 export interface Intent {
   /** The reasons why it is not allowed; empty if it is. */
   readonly refused: readonly Problem[];
   /** What the user should know before it starts: its consequences, and what remains to be done by hand. */
   readonly warnings: readonly Problem[];
   readonly steps: readonly StepDraft[];
-  /** Those of one host run in this order, also if an earlier one fails. */
+  /** The clean-up steps of a host run in this order, even if an earlier one fails. */
   readonly cleanup?: readonly CleanupStep[];
   /** What is measured during the run. */
   readonly monitoring?: Monitoring;
-  /** What the command line prints above the steps. */
+  /** Notes that the command line prints above the steps. */
   readonly notes?: (now: number) => readonly Words[];
   /** By default a backup is required if an irreversible step is still to be done. */
   readonly backup?: BackupPolicy;
-  /** Nodes whose rows stay in the spec although they leave: other hosts take their places. */
+  /** Removed nodes that stay in the spec, because other hosts replace them. */
   readonly replaced?: readonly string[];
-  /** What the workspace notes before the first step, for a run that does not come to its end. */
+  /** Updates the record before the first step, in case the run does not finish. */
   readonly begun?: (record: ClusterRecord) => ClusterRecord;
-  /** What the workspace knows of the cluster once it is done; undefined where there is none any more. */
+  /** Updates the record after a successful run; returns undefined if the cluster no longer exists. */
   readonly after: (record: ClusterRecord) => ClusterRecord | undefined;
 }
 
 /** Plans an operation on an existing cluster. It is pure: after an interruption it plans again, and the plan is compared with the hosts. */
 export interface Planner<Request, Planned extends Intent = Intent> {
-  /** Nodes that the operation is about, also if they are in the spec but not in the cluster. They must be reachable. */
+  /** The nodes that the operation targets, even if they are in the spec but have not joined. They must be reachable. */
   readonly alsoOn?: (request: Request) => readonly string[];
-  /** Those of them that are in the cluster need not be reachable. */
+  /** Target nodes that have joined the cluster may be unreachable. */
   readonly nodesMayBeGone?: true;
-  /** Its hosts may just be starting: those that do not answer yet are waited for. */
+  /** Hosts may be booting, so the operation waits for those that do not answer yet. */
   readonly awaitsHosts?: true;
   /** It connects to the endpoint's own hosts too. */
   readonly needsEndpointHosts?: true;
-  /** By default a worker whose answers are unusable counts as unreachable. */
+  /** By default a worker that returns unusable output counts as unreachable. */
   readonly failsOnFaultyWorker?: true;
   /** It also works on the remaining hosts of a cluster that was deleted. */
   readonly worksOnDeleted?: true;
   /** The disk space that it needs in the workspace, in bytes. */
   readonly workspaceBytes?: (cluster: FoundCluster) => number;
-  /** Whether the plan still holds if the cluster has come into this allowed state since it was made. By default it does not. */
+  /** Whether the plan stays valid if the cluster has changed to this allowed state since planning. By default it does not. */
   readonly mayBecome?: (state: StateKind, request: Request) => boolean;
-  /** What it needs beyond the observed state. Each host runs its queries in one round trip. */
+  /** Queries for what the observed state does not show. Each host runs its queries in one round trip. */
   readonly queries?: (cluster: FoundCluster, request: Request) => readonly HostQuery[];
   readonly plan: (cluster: FoundCluster, request: Request, answerTo: AnswerTo) => Planned;
 }
 
-/** What a run is called, and its titles while it runs and at its end. */
+/** The name of a run, and its titles while it runs and after it has ended. */
 export type Titles = Readonly<Record<'name' | 'running' | 'success' | 'failed', string>>;
 
-/** What a successful run leaves. */
+/** The result of a successful run. */
 export interface Success {
   /** The workspace's directory with the kubeconfig. */
   readonly exports: string;
   readonly hasSkips: boolean;
 }
 
-/** What the workspace shows of an earlier run. */
+/** What the workspace shows about the effects of an earlier run. */
 export interface RunTraces {
   readonly hasChangedHosts: boolean;
   /** The nodes that are in the spec and have not joined yet. */
@@ -121,7 +121,7 @@ export interface RunTraces {
 /** A kind of run. */
 export interface Operation<Request> {
   readonly titles: Readonly<Record<Language, Titles>>;
-  /** Other titles for some of its requests, by a name that `variantOf` gives. */
+  /** Alternative titles, keyed by the name that `variantOf` returns for a request. */
   readonly variants?: Readonly<Record<string, Readonly<Record<Language, Titles>>>>;
   readonly variantOf?: (request: Request) => string | undefined;
   readonly display?: RunDisplay;
@@ -137,9 +137,9 @@ export interface Operation<Request> {
   readonly resumable?: 'never' | 'until-used' | 'until-changed' | 'until-done' | 'always';
   /** It does not change the cluster. */
   readonly readOnly?: true;
-  /** It only brings back what was there, so an earlier run can still be resumed after it. */
+  /** It only restores the previous state, so an earlier run can still be resumed after it. */
   readonly isTransparent?: true;
-  /** What it restarts on its nodes. It is refused where the health check says that this would not come back. */
+  /** What it restarts on its nodes. It is refused if the health check shows that they would not come up again. */
   readonly restarts?: 'hosts' | 'kubelets';
   /** After its success no earlier run can be resumed, because that would undo it. */
   readonly supersedesEarlierRuns?: true;
@@ -152,19 +152,19 @@ export interface Operation<Request> {
     readonly prompt: (name: string) => Words;
     readonly mismatch: (typed: string, name: string) => Problem;
   };
-  /** After its success the cluster runs what the request's bundle has. */
+  /** After its success the cluster runs the versions of the request's bundle. */
   readonly installsBundle?: true;
   /** After its success the cluster is down on purpose. */
   readonly shutsDown?: true;
-  /** The UI gives it the draft's `merge` settings, which may hold corrections that cannot be applied first. */
+  /** The UI passes it the draft's `merge` settings, which may hold corrections that cannot be applied beforehand. */
   readonly usesDraftMerge?: true;
-  /** The condition in which its run has left the cluster, unless a bundle was installed since. */
+  /** The condition that its run leaves the cluster in, unless a bundle was installed since. */
   readonly leaves?: (request: Request, run: RunTraces) => ClusterCondition | undefined;
-  /** The backup that a request makes. */
+  /** The name of the backup that a request creates. */
   readonly backupName?: (request: Request) => string | undefined;
   /** Its runs have a report of their own (reports/run-reports.ts). */
   readonly hasReport?: true;
-  /** Loads what turns events of its run into lines for the command line. */
+  /** Loads the function that formats its events for the command line. */
   readonly eventFormatter?: () => Promise<(event: RunEvent, language: Language) => string | undefined>;
   /** The command line's last line after a success; by default "Done." */
   readonly done?: (request: Request, success: Success) => Words | undefined;
@@ -173,7 +173,7 @@ export interface Operation<Request> {
 /** An operation whose plan follows from the observed cluster alone. It needs code in the engine only to extend a run (preparers.ts). */
 export interface ClusterOperation<Request> extends Operation<Request> {
   readonly allowedIn: readonly StateKind[];
-  /** Loaded on demand: the window needs every definition at its start, and no planner. */
+  /** Loaded on demand: the UI needs every definition at start-up, but no planner. */
   readonly planner: () => Promise<Planner<Request>>;
   readonly dialog: Dialog<Request>;
   /** A button below the cluster's status; by default it is shown in all allowed states. */

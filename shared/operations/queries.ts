@@ -14,7 +14,7 @@ export interface HostQueryResult {
 /** Returns the result of a query. Its status is 127 if the query did not run: the host is unreachable, or it was not declared. */
 export type AnswerTo = (query: HostQuery) => HostQueryResult;
 
-/** Makes results available by their queries, so that no planner depends on their order. */
+/** Indexes results by their queries, so that no planner depends on their order. */
 export function indexAnswers(answers: readonly (readonly [HostQuery, HostQueryResult | undefined])[]): AnswerTo {
   const key = ({ host, argv }: HostQuery): string => JSON.stringify([host, argv]);
   const results = new Map(answers.map(([query, result]) => [key(query), result]));

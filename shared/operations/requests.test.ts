@@ -3,32 +3,32 @@ import * as operations from './operations.ts';
 import { allOperations, mayDo, withoutBackup } from './requests.ts';
 import { stepKinds, wordsOf } from './step-kinds.ts';
 
-test('each operation is listed under the name that its requests have', () => {
+test('each operation is exported under the name in its request schema', () => {
   for (const [name, { request }] of Object.entries(operations)) expect(request.shape.operation.value).toBe(name);
 });
 
-test('for a split cluster only a repair and a restore are allowed, and for a foreign one nothing', () => {
+test('a split cluster allows only repair and restore, and a foreign cluster allows nothing', () => {
   const names = allOperations.flatMap(({ request, allowedIn }) => (allowedIn ? [request.shape.operation.value] : []));
   expect(names.filter((name) => mayDo('split', name))).toEqual(['repair', 'restore']);
   expect(names.filter((name) => mayDo('foreign', name))).toEqual([]);
 });
 
 test.each(['standing', 'degraded', 'silent'] as const)(
-  'a %s cluster, as a full etcd makes it, can be backed up and defragmented',
+  'allows backup and defragmentation in the state %s, which a full etcd can cause',
   (state) => {
     expect([mayDo(state, 'back-up'), mayDo(state, 'defrag')]).toEqual([true, true]);
   },
 );
 
-test('only a request that may begin without a backup is told to', () => {
+test('withoutBackup sets skipBackup only on requests that support it', () => {
   expect(withoutBackup({ operation: 'reset' })).toEqual({ operation: 'reset', skipBackup: true });
   expect(withoutBackup({ operation: 'shut-down' })).toEqual({ operation: 'shut-down' });
 });
 
-test('the steps of an operation are known by their titles, which no others have', () => {
-  const own = allOperations.flatMap(({ steps = [] }) => steps);
-  expect(own).not.toEqual([]);
-  for (const kind of own) {
+test("an operation's steps have unique titles that resolve to their labels", () => {
+  const operationSteps = allOperations.flatMap(({ steps = [] }) => steps);
+  expect(operationSteps).not.toEqual([]);
+  for (const kind of operationSteps) {
     expect(wordsOf(kind.title, 'zh')).toBe(kind.words.zh);
     expect(stepKinds.filter(({ title }) => title === kind.title)).toEqual([kind]);
   }

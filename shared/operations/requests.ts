@@ -9,13 +9,13 @@ export const allOperations = Object.values(operations);
 /** The operations that are planned from the observed cluster alone. */
 export const clusterOperations = allOperations.filter((operation) => 'planner' in operation);
 
-function unionOf<S extends z.ZodObject>([first, ...others]: readonly S[]): z.ZodDiscriminatedUnion<[S, ...S[]]> {
+function buildUnion<S extends z.ZodObject>([first, ...others]: readonly S[]): z.ZodDiscriminatedUnion<[S, ...S[]]> {
   if (first === undefined) throw new Error('there is no operation');
   return z.discriminatedUnion('operation', [first, ...others]);
 }
 
 /** The request of any run. */
-export const anyRequest = unionOf(allOperations.map(({ request }) => request));
+export const anyRequest = buildUnion(allOperations.map(({ request }) => request));
 export type AnyRequest = z.infer<typeof anyRequest>;
 
 /** The name of any operation. */
@@ -23,7 +23,7 @@ export const runOperation = z.enum(allOperations.map(({ request }) => request.sh
 export type RunOperation = z.infer<typeof runOperation>;
 
 /** The request of an operation on an existing cluster. */
-export const operationRequest = unionOf(clusterOperations.map(({ request }) => request));
+export const operationRequest = buildUnion(clusterOperations.map(({ request }) => request));
 export type OperationRequest = z.infer<typeof operationRequest>;
 export type OperationId = OperationRequest['operation'];
 
@@ -48,7 +48,7 @@ export const isClusterRequest = (request: AnyRequest): request is OperationReque
 
 export const variantOf = (request: AnyRequest): string | undefined => operationOf(request).variantOf?.(request);
 
-/** What names a run: its operation, which of its titles it has, and the nodes or the backup that it is about. */
+/** Identifies a run in titles: its operation, its variant, and the nodes or the backup that it targets. */
 export interface RunName {
   readonly operation?: RunOperation | undefined;
   readonly variant?: string | undefined;
@@ -68,12 +68,13 @@ export function runNameOf(request: AnyRequest): RunName {
   };
 }
 
-/** The titles of a run, each with the first of its nodes: "Nodes added: w2, w3". */
+/** The titles of a run, each followed by its first three nodes: "Nodes added: w2, w3". */
 export function runTitles({ operation = 'deploy', variant, nodes = [] }: RunName, language: Language): Titles {
   const { name, running, success, failed } = titlesOf(operation, language, variant);
-  const listed = [...nodes.slice(0, 3), ...(nodes.length > 3 ? ['…'] : [])].join(language === 'zh' ? '、' : ', ');
-  const about = (title: string): string => (listed === '' ? title : `${title}${language === 'zh' ? '：' : ': '}${listed}`);
-  return { name: about(name), running: about(running), success: about(success), failed: about(failed) };
+  const nodeList = [...nodes.slice(0, 3), ...(nodes.length > 3 ? ['…'] : [])].join(language === 'zh' ? '、' : ', ');
+  const withNodes = (title: string): string =>
+    nodeList === '' ? title : `${title}${language === 'zh' ? '：' : ': '}${nodeList}`;
+  return { name: withNodes(name), running: withNodes(running), success: withNodes(success), failed: withNodes(failed) };
 }
 
 export function titlesOf(operation: RunOperation, language: Language, variant = ''): Titles {
@@ -84,7 +85,7 @@ export function titlesOf(operation: RunOperation, language: Language, variant = 
 /** Whether an operation may start in this state of the cluster. */
 export const mayDo = (state: StateKind, operation: RunOperation): boolean => byName[operation].allowedIn?.includes(state) ?? true;
 
-/** The same request without the backup at its beginning, if its operation allows that. */
+/** Sets `skipBackup` on a request, if its operation supports that. */
 export const withoutBackup = <R extends { readonly operation: RunOperation }>(request: R): R =>
   allOperations.some(({ request: { shape } }) => shape.operation.value === request.operation && 'skipBackup' in shape)
     ? { ...request, skipBackup: true }

@@ -5,11 +5,11 @@ import { skipCost, stepKinds } from './step-kinds.ts';
 
 const spec = { ...specOf(), registry: { kind: 'cluster' as const, port: 5000 } };
 const { steps } = planFor(spec);
-const by = (step: string): Skip => ({ step, by: 'ops@laptop', at: 7 });
-const skipped = (...ids: string[]) => [...skipsIn(steps, ids.map(by)).keys()];
+const skipDecision = (step: string): Skip => ({ step, by: 'ops@laptop', at: 7 });
+const skippedIds = (...ids: string[]) => [...skipsIn(steps, ids.map(skipDecision)).keys()];
 
-test('for every step it is defined whether it may be skipped', () => {
-  expect(new Set(stepKinds.filter(({ without }) => without).map(({ title }) => title))).toEqual(
+test('only the listed kinds of steps may be skipped', () => {
+  expect(new Set(stepKinds.filter(({ without: cost }) => cost).map(({ title }) => title))).toEqual(
     new Set([
       ...['os-packages', 'time', 'trust', 'helm', 'registry', 'drain', 'certificate-validity', 'as-before'],
       ...['take-snapshot', 'prove-snapshot', 'keep-backup', 'await-workloads', 'await-shared-workloads'],
@@ -36,7 +36,7 @@ test('every step has a known kind, and every kind a unique title', () => {
   expect(steps.filter(({ title }) => !titles.includes(title))).toEqual([]);
 });
 
-test('the consequences of skipping are known for steps that may be skipped, and for no unknown title', () => {
+test('skipCost describes skippable steps, and is undefined for required or unknown ones', () => {
   expect(skipCost('helm', 'zh')).toContain('Helm');
   expect(skipCost('init', 'en')).toBeUndefined();
   expect(skipCost('of another version', 'en')).toBeUndefined();
@@ -44,17 +44,17 @@ test('the consequences of skipping are known for steps that may be skipped, and 
 });
 
 describe('the skipped steps of a plan', () => {
-  test('are those that somebody decided to skip, with the person', () => {
-    expect(skipsIn(steps, [by('helm/m2')])).toEqual(new Map([['helm/m2', by('helm/m2')]]));
-    expect(skipped('nodes-ready/m1', 'helm/m1')).toEqual(expect.arrayContaining(['nodes-ready/m1', 'helm/m1']));
+  test('are those that the operator chose, and record who chose them', () => {
+    expect(skipsIn(steps, [skipDecision('helm/m2')])).toEqual(new Map([['helm/m2', skipDecision('helm/m2')]]));
+    expect(skippedIds('nodes-ready/m1', 'helm/m1')).toEqual(expect.arrayContaining(['nodes-ready/m1', 'helm/m1']));
   });
 
   test('never include steps that the cluster needs, or that are not in the plan', () => {
-    expect(skipped('init/m1', 'etcd/m2', 'certificates/m1', 'endpoint/m1', 'hand-over/m1', 'helm/nobody')).toEqual([]);
+    expect(skippedIds('init/m1', 'etcd/m2', 'certificates/m1', 'endpoint/m1', 'hand-over/m1', 'helm/nobody')).toEqual([]);
   });
 
-  test('include the test of a skipped step, but no other later step', () => {
-    expect(skipped('registry/m2')).toEqual(['registry/m2', 'registry-serves/m2']);
-    expect(skipped('system-pods-ready/m1')).toEqual(['system-pods-ready/m1']);
+  test('include the health check of a skipped step, but no other later step', () => {
+    expect(skippedIds('registry/m2')).toEqual(['registry/m2', 'registry-serves/m2']);
+    expect(skippedIds('system-pods-ready/m1')).toEqual(['system-pods-ready/m1']);
   });
 });

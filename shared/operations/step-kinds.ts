@@ -27,7 +27,7 @@ export const stepKinds: readonly StepKind[] = [
 ];
 const byTitle = new Map(stepKinds.map((kind) => [kind.title, kind]));
 
-/** The title of a step in words; titles from other versions of Barque are shown unchanged. */
+/** The localised label of a step, by its title. Titles from other versions of Barque are shown unchanged. */
 export const wordsOf = (title: string, language: Language): string => byTitle.get(title)?.words[language] ?? title;
 
 /** How long a step with this title usually takes, in ms; undefined if it was never measured. */

@@ -18,13 +18,13 @@ const texts = {
   },
 };
 
-/** The steps that would change something, counted in one line. */
+/** Counts the steps that would change something, in one line. */
 export function changeSummary(changes: readonly Step[], language: Language): string {
   const hosts = new Set(changes.map(({ host }) => host)).size;
   return texts[language].summary(changes.length, hosts, changes.filter(({ risk }) => risk === 'irreversible').length);
 }
 
-/** The steps that would change something, one line each. */
+/** Lists the steps that would change something, one line each. */
 export function changeList(changes: readonly Step[], language: Language): string[] {
   const { step, nothing } = texts[language];
   const lines = changes.map(({ id, title, risk }) =>

@@ -1,7 +1,7 @@
 import { type Problem, problem } from '../problems/problem.ts';
 import type { FoundCluster } from './operation.ts';
 
-/** Refuses the names that are not those of the cluster's nodes. */
+/** Returns a problem for each name that is not a node of the cluster. */
 export function unknownNodes({ record }: Pick<FoundCluster, 'record'>, names: readonly string[]): Problem[] {
   const nodes = record.nodes.map(({ name }) => name);
   return names.filter((node) => !nodes.includes(node)).map((node) => problem('leave.unknown', { node, nodes }));

@@ -11,10 +11,10 @@ export const passedAllTests = (exports: string): Words => ({
 const request = z.object({
   operation: z.literal('deploy'),
   ...bundleFields,
-  /** On a deployed cluster: what it is for, and the nodes that join. They only name the run. */
+  /** On a deployed cluster: the purpose of the apply, and the joining nodes. Both are used only for the run's title. */
   purpose: z.enum(['add-nodes', 'replace', 'change']).optional(),
   nodes: z.array(z.string()).optional(),
-  /** Whether files that were edited by hand go back to their baseline, and may be overwritten. */
+  /** Whether manually edited files may be reset to their baseline or overwritten. */
   discardEdits: z.boolean().optional(),
 });
 

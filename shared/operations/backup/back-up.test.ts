@@ -7,41 +7,41 @@ import type { HostQueryResult } from '../queries.ts';
 import { planWith } from '../queries.fixture.ts';
 
 const cluster = foundWith({ ...specOf(), backup: { interval: '6h', retention: 14 } });
-const madeAgo = (hours: number): string => nameAt(new Date(cluster.observed.at - hours * 3_600_000)).slice(0, 15);
+const nameHoursAgo = (hours: number): string => nameAt(new Date(cluster.observed.at - hours * 3_600_000)).slice(0, 15);
 const listing = (...hours: readonly number[]): HostQueryResult => ({
   status: 0,
-  output: hours.map((one) => `${madeAgo(one)}.db\n`).join(''),
+  output: hours.map((one) => `${nameHoursAgo(one)}.db\n`).join(''),
 });
 const noDirectory: HostQueryResult = { status: 2, output: '' };
 const timedOut: HostQueryResult = { status: 124, output: '' };
 
-function fetch(...answers: readonly HostQueryResult[]) {
+function planFetch(...answers: readonly HostQueryResult[]) {
   const { refused, warnings, steps } = planWith(
     backUp,
     cluster,
-    { operation: 'back-up', name: madeAgo(0), fetch: true },
+    { operation: 'back-up', name: nameHoursAgo(0), fetch: true },
     ({ host }) => answers[cluster.masters.findIndex(({ name }) => name === host)],
   );
-  const kept = steps.flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : [])));
-  return { refused: refused.map(({ code }) => code), warnings, kept };
+  const fetched = steps.flatMap(({ resources }) => resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : [])));
+  return { refused: refused.map(({ code }) => code), warnings, kept: fetched };
 }
 
 describe('fetching a scheduled backup', () => {
   test('takes the newest, and ignores names in the future', () => {
-    expect(fetch(listing(7, -9000), listing(1), noDirectory)).toEqual({ refused: [], warnings: [], kept: [madeAgo(1)] });
-    expect(fetch(listing(-9000), listing(), noDirectory).refused).toEqual(['backup.none-scheduled']);
+    expect(planFetch(listing(7, -9000), listing(1), noDirectory)).toEqual({ refused: [], warnings: [], kept: [nameHoursAgo(1)] });
+    expect(planFetch(listing(-9000), listing(), noDirectory).refused).toEqual(['backup.none-scheduled']);
   });
 
-  test('warns of an old one, with its age', () => {
-    expect(fetch(listing(2160), listing(), listing())).toMatchObject({
+  test('warns about an old backup, with its age', () => {
+    expect(planFetch(listing(2160), listing(), listing())).toMatchObject({
       warnings: [{ code: 'backup.scheduled-old', params: { hours: 2160 } }],
-      kept: [madeAgo(2160)],
+      kept: [nameHoursAgo(2160)],
     });
   });
 
-  test('does not take a master that could not be asked for one without backups', () => {
-    expect(fetch(listing(), timedOut, listing()).refused).toEqual(['backup.scheduled-unknown']);
-    expect(fetch(listing(1), timedOut, listing()).warnings).toMatchObject([
+  test('reports a master whose query failed instead of assuming that it has no backups', () => {
+    expect(planFetch(listing(), timedOut, listing()).refused).toEqual(['backup.scheduled-unknown']);
+    expect(planFetch(listing(1), timedOut, listing()).warnings).toMatchObject([
       { code: 'backup.scheduled-unknown', params: { hosts: ['m2'] } },
     ]);
   });

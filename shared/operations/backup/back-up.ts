@@ -12,31 +12,35 @@ import { hoursBetween, isOverdue } from '../../spec/backup-interval.ts';
 import { backupsIn, snapshotCleanup, writing, largest, backupOf, verifiedAndSaved, whoToAsk } from '../planner/snapshot/steps.ts';
 
 /**
- * A snapshot of etcd is taken on a master, brought into the workspace, and removed from the master; or the newest that the masters have
- * made by themselves is brought, and stays.
+ * Takes an etcd snapshot on a master, downloads it into the workspace, and deletes it from the master. With `fetch`, downloads
+ * the newest scheduled snapshot instead, and leaves it on its master.
  */
 export const backUp: Planner<BackUpRequest> = {
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   queries: ({ masters }, { fetch }) => (fetch ? masters.map(({ name }) => ({ host: name, argv: scheduledQuery })) : []),
   plan: (cluster, { name, fetch }, answerTo) => {
-    const kept = fetch ? undefined : cluster.backups.find((one) => one.name === name);
-    const planned = fetch ? fetched(cluster, answerTo) : kept ? cleared(cluster, kept.host) : backupOf(cluster, name);
+    const existing = fetch ? undefined : cluster.backups.find((one) => one.name === name);
+    const planned = fetch
+      ? planFetch(cluster, answerTo)
+      : existing
+        ? planSnapshotDeletion(cluster, existing.host)
+        : backupOf(cluster, name);
     const drafts = 'refused' in planned ? [] : planned;
     return {
       refused: 'refused' in planned ? [planned.refused] : [],
       steps: drafts,
       cleanup: snapshotCleanup(drafts),
-      notes: (now) => (fetch ? drafts.flatMap(backupsIn).map((one) => ageOf(one, now)) : []),
+      notes: (now) => (fetch ? drafts.flatMap(backupsIn).map((one) => describeAge(one, now)) : []),
       warnings: [
-        ...(fetch ? fetchWarnings(cluster, scheduledOf(cluster, answerTo)) : []),
-        ...(kept?.tested === false ? [problem('backup.untested', { name })] : []),
+        ...(fetch ? fetchWarnings(cluster, findScheduled(cluster, answerTo)) : []),
+        ...(existing?.tested === false ? [problem('backup.untested', { name })] : []),
       ],
       after: (record) => record,
     };
   },
 };
 
-function ageOf(name: string, now: number): Words {
+function describeAge(name: string, now: number): Words {
   const hours = (Math.max(0, now - timeOf(name)) / 3_600_000).toFixed(1);
   return {
     en: `The newest scheduled backup, ${name}, was made ${hours} h ago.`,
@@ -44,8 +48,8 @@ function ageOf(name: string, now: number): Words {
   };
 }
 
-/** All that can be left to do for a backup that the workspace has. */
-const cleared = ({ masters }: FoundCluster, host: string): StepDraft[] =>
+/** If the workspace already has the backup, only the snapshot on the master may remain to be deleted. */
+const planSnapshotDeletion = ({ masters }: FoundCluster, host: string): StepDraft[] =>
   masters
     .filter(({ name }) => name === host)
     .map((node) => ({
@@ -55,10 +59,10 @@ const cleared = ({ masters }: FoundCluster, host: string): StepDraft[] =>
       resources: [{ kind: 'absent', path: barqueFiles.snapshots }],
     }));
 
-/** Brings the newest snapshot that the masters have made by themselves, unless the workspace has it. */
-function fetched(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { readonly refused: Problem } {
+/** Downloads the newest scheduled snapshot, unless the workspace already has it. */
+function planFetch(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { readonly refused: Problem } {
   const { masters, backups } = cluster;
-  const { newest, unknown } = scheduledOf(cluster, answerTo);
+  const { newest, unknown } = findScheduled(cluster, answerTo);
   if (newest === undefined && unknown.length > 0) return { refused: problem('backup.scheduled-unknown', { hosts: unknown }) };
   const node = masters.find(({ name }) => name === newest?.host);
   if (newest === undefined || node === undefined) return { refused: problem('backup.none-scheduled', {}) };
@@ -73,7 +77,7 @@ function fetched(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { rea
         {
           kind: 'command',
           unit: `snapshot-${newest.name}`,
-          // a second name for it: the master keeps its own, and may delete it meanwhile
+          // a hard link, because the master's retention may delete the original during the download
           argv: writing(path, ['ln', pathOfScheduled(newest), path]),
           done: ['test', '-f', path],
           timeoutSeconds: 60,
@@ -86,16 +90,16 @@ function fetched(cluster: FoundCluster, answerTo: AnswerTo): StepDraft[] | { rea
 }
 
 /** Finds the newest scheduled snapshot on the masters. */
-const scheduledOf = ({ masters, away, observed }: FoundCluster, answerTo: AnswerTo): Scheduled =>
+const findScheduled = ({ masters, away: unreachable, observed }: FoundCluster, answerTo: AnswerTo): Scheduled =>
   scheduledIn(
     new Map<string, HostQueryResult | undefined>([
       ...masters.map(({ name }) => [name, answerTo({ host: name, argv: scheduledQuery })] as const),
-      ...away.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
+      ...unreachable.filter(({ master }) => master).map(({ name }) => [name, undefined] as const),
     ]),
     observed.at,
   );
 
-/** What somebody who fetches the newest snapshot should know: that it is old, or that there may be a newer one. */
+/** Warns if the newest scheduled snapshot is old, or if a master that did not answer may have a newer one. */
 function fetchWarnings({ spec, observed }: FoundCluster, { newest, unknown }: Scheduled): Problem[] {
   const warnings = unknown.length === 0 ? [] : [problem('backup.scheduled-unknown', { hosts: unknown })];
   if (newest === undefined) return warnings;
@@ -104,6 +108,6 @@ function fetchWarnings({ spec, observed }: FoundCluster, { newest, unknown }: Sc
   const backup = spec.backup ?? { interval: '24h', retention: 1 };
   const age = observed.at - timeOf(name);
   if (!isOverdue(backup, age)) return warnings;
-  const old = { name, hours: Math.floor(age / 3_600_000), interval: hoursBetween(backup) };
-  return [problem('backup.scheduled-old', old, { host }), ...warnings];
+  const params = { name, hours: Math.floor(age / 3_600_000), interval: hoursBetween(backup) };
+  return [problem('backup.scheduled-old', params, { host }), ...warnings];
 }

@@ -33,12 +33,12 @@ export const backupProblems = {
   'backup.none-scheduled': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'The masters have made no backup by themselves yet',
+      what: 'The masters have no scheduled backup yet',
       found: 'no snapshot in /var/lib/barque/backups on any master that was reached',
       expected: 'one snapshot',
       remedies: [
         { cli: 'Make a backup now: barque backup', window: 'Make a backup now' },
-        'Have the masters make backups: set `backup.interval` and apply',
+        'Enable scheduled backups: set `backup.interval` and apply',
       ],
     }),
     zh: () => ({
@@ -72,7 +72,7 @@ export const backupProblems = {
   'backup.scheduled-unknown': kind<{ hosts: readonly string[] }>({
     retry: true,
     en: (p) => ({
-      what: 'Some masters could not be asked for their scheduled backups, and may have the newest',
+      what: 'Some masters did not list their scheduled backups, and may have the newest',
       found: `no answer from ${list(p.hosts)}`,
       expected: 'an answer from every master: they take turns',
       remedies: ['Bring these masters back, and try again'],
@@ -87,7 +87,7 @@ export const backupProblems = {
   'backup.no-room': kind<{ path: string; free: number; needed: number }>({
     retry: true,
     en: (p) => ({
-      what: 'The host has too little space for this',
+      what: 'The host has too little disk space',
       found: `${sizeText(p.free)} free for ${p.path}`,
       expected: `${sizeText(p.needed)}; nothing was started`,
       remedies: ['Free space on that file system'],
@@ -158,7 +158,7 @@ export const backupProblems = {
     en: (p) => ({
       what: 'No backup is made first, as requested',
       found: p.latest === '' ? 'the workspace has no backup at all' : `the latest backup in the workspace is ${p.latest}`,
-      expected: 'a way back to the present data',
+      expected: 'a backup of the current data',
       remedies: ['Continue only if what was written since is not needed'],
     }),
     zh: (p) => ({
@@ -177,8 +177,8 @@ export const backupProblems = {
       remedies: [
         'Free disk space and memory on the master, and back up again',
         {
-          cli: 'To go on with an operation without a tested backup: barque resume --skip-backup',
-          window: 'To go on with an operation without a tested backup, skip the test',
+          cli: 'To continue an operation without a tested backup: barque resume --skip-backup',
+          window: 'To continue an operation without a tested backup, skip the test',
         },
       ],
     }),

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 import { backupName } from '../../cluster/backups/backup.ts';
 
-/** etcd is saved into the workspace, with all that a restore needs. */
+/** Saves an etcd snapshot in the workspace, with everything that a restore needs. */
 export const backUpRequest = z.object({
   operation: z.literal('back-up'),
   name: backupName,
-  /** Brings the newest snapshot that the masters have made by themselves, instead of making one; it keeps its own name. */
+  /** Downloads the newest scheduled snapshot instead of taking a new one. It keeps its own name. */
   fetch: z.literal(true).optional(),
 });
 export type BackUpRequest = z.infer<typeof backUpRequest>;

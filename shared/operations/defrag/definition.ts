@@ -18,7 +18,7 @@ export const defragOperation = clusterOperation(defragRequest, {
       offer: 'Defragment…',
       title: () => 'Defragment etcd',
       lead: () =>
-        'Discards earlier revisions and gives their space back, one member after the other. Then the alarm NOSPACE is disarmed, and the cluster is tested. No object is deleted.',
+        'Discards earlier revisions and reclaims their space, one member at a time. Then the alarm NOSPACE is disarmed, and the cluster is tested. No object is deleted.',
     },
     zh: {
       offer: '整理碎片…',

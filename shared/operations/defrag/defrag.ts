@@ -16,7 +16,7 @@ import * as kinds from '../../plan/steps/etcd.ts';
 import type { FoundCluster, Planner } from '../operation.ts';
 import type { DefragRequest } from './request.ts';
 
-/** A master that was reached, with its member. */
+/** A reachable master with its etcd member. */
 interface Member {
   readonly node: SiteNode;
   readonly etcd: EtcdView | undefined;
@@ -26,64 +26,66 @@ interface Member {
   readonly isDone: boolean;
 }
 
-/** Has a file for the request once a master's member is defragmented. */
-const progress = `${barqueFiles.state}/defrag`;
-const isDoneQuery = (ordered: string): string[] => ['test', '-f', `${progress}/${ordered}`];
+/** Gets a marker file for the request once the master's member is defragmented. */
+const progressDirectory = `${barqueFiles.state}/defrag`;
+const isDoneQuery = (requestedAt: string): string[] => ['test', '-f', `${progressDirectory}/${requestedAt}`];
 
-/** Free besides the copy of the data, in bytes. */
-const spare = 256 * 2 ** 20;
+/** The free space required in addition to the copy of the data, in bytes. */
+const headroomBytes = 256 * 2 ** 20;
 
 /**
- * Gives the space of deleted and overwritten data back. A member answers nothing while it is defragmented, so they take turns. The
- * leader is last: then the leadership moves only once.
+ * Reclaims the space of deleted and overwritten data. A member serves no requests while it is defragmented, so members are
+ * processed one at a time. The leader is last, so that the leadership moves only once.
  */
 export const defrag: Planner<DefragRequest> = {
-  // under NOSPACE, API servers and nodes come and go
+  // under a NOSPACE alarm, the health of API servers and nodes flaps
   mayBecome: () => true,
-  queries: ({ masters }, { ordered }) =>
-    masters.flatMap(({ name: host, layout }) => [isDoneQuery(ordered), etcdQuotaQuery(layout)].map((argv) => ({ host, argv }))),
-  plan: (cluster, { ordered }, answerTo) => {
+  queries: ({ masters }, { ordered: requestedAt }) =>
+    masters.flatMap(({ name: host, layout }) =>
+      [isDoneQuery(requestedAt), etcdQuotaQuery(layout)].map((argv) => ({ host, argv })),
+    ),
+  plan: (cluster, { ordered: requestedAt }, answerTo) => {
     const members = cluster.masters.map((node): Member => {
       const etcd = cluster.observed.hosts.find(({ host }) => host === node.name)?.etcd;
       const quota = etcd?.quota ?? etcdQuotaIn(answerTo({ host: node.name, argv: etcdQuotaQuery(node.layout) }).output);
-      return { node, etcd, quota, isDone: answerTo({ host: node.name, argv: isDoneQuery(ordered) }).status === 0 };
+      return { node, etcd, quota, isDone: answerTo({ host: node.name, argv: isDoneQuery(requestedAt) }).status === 0 };
     });
-    const refused = obstacles(cluster, members);
+    const refused = findBlockers(cluster, members);
     return {
       refused,
       warnings: members.length < 3 ? [problem('etcd.defrag-blocks', { members: members.length })] : [],
-      steps: refused.length > 0 ? [] : stepsOf(cluster, members, ordered),
+      steps: refused.length > 0 ? [] : buildSteps(cluster, members, requestedAt),
       after: (record) => record,
     };
   },
 };
 
-function obstacles({ away }: FoundCluster, members: readonly Member[]): Problem[] {
+function findBlockers({ away: unreachable }: FoundCluster, members: readonly Member[]): Problem[] {
   if (members.some(({ etcd }) => etcd?.alarms?.includes('CORRUPT'))) return [problem('etcd.corrupt', {})];
-  const absent = [
-    ...away.filter(({ master }) => master),
+  const unavailable = [
+    ...unreachable.filter(({ master }) => master),
     ...members.filter(({ etcd }) => !isServing(etcd)).map(({ node }) => node),
   ];
-  return [...absent.map(({ name: host }) => problem('etcd.member-away', {}, { host })), ...members.flatMap(lackOfSpace)];
+  return [...unavailable.map(({ name: host }) => problem('etcd.member-away', {}, { host })), ...members.flatMap(checkDiskSpace)];
 }
 
 /** etcd copies the data in use into a new file beside the old one. */
-function lackOfSpace({ node: { name: host, storage, facts }, etcd, isDone }: Member): Problem[] {
+function checkDiskSpace({ node: { name: host, storage, facts }, etcd, isDone }: Member): Problem[] {
   const free = mountOf(storage.etcd, facts.mounts)?.freeBytes;
   if (etcd === undefined || free === undefined || isDone) return [];
-  const needed = (etcd.dbSizeInUse ?? etcd.dbSize) + spare;
+  const needed = (etcd.dbSizeInUse ?? etcd.dbSize) + headroomBytes;
   return free < needed ? [problem('etcd.no-room', { path: storage.etcd, free, needed }, { host })] : [];
 }
 
-const rankOf = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads ? 2 : 1);
+const sortRank = ({ isDone, etcd }: Member): number => (isDone ? 0 : etcd?.leads ? 2 : 1);
 
-function stepsOf(cluster: FoundCluster, members: readonly Member[], ordered: string): StepDraft[] {
+function buildSteps(cluster: FoundCluster, members: readonly Member[], requestedAt: string): StepDraft[] {
   const pki = etcdClientPkiOf(cluster.spec, cluster.first.layout);
   const seconds = rewritingSeconds(Math.max(...members.map(({ etcd }) => etcd?.dbSize ?? 0)));
   const quotas = members.flatMap(({ quota }) => quota ?? []);
-  const inTurn = members.toSorted((a, b) => rankOf(a) - rankOf(b)).map(({ node }) => node);
-  const defragmented = ({ layout }: SiteNode): Resource[] => [
-    { kind: 'directory', path: progress, mode: 0o700 },
+  const nodesInOrder = members.toSorted((a, b) => sortRank(a) - sortRank(b)).map(({ node }) => node);
+  const defragResources = ({ layout }: SiteNode): Resource[] => [
+    { kind: 'directory', path: progressDirectory, mode: 0o700 },
     {
       kind: 'command',
       unit: 'etcd-defrag',
@@ -91,41 +93,45 @@ function stepsOf(cluster: FoundCluster, members: readonly Member[], ordered: str
         'sh',
         '-c',
         '"$@" && touch "$0"',
-        `${progress}/${ordered}`,
+        `${progressDirectory}/${requestedAt}`,
         ...etcdctlWithLongTimeout(layout, etcdClientPkiOf(cluster.spec, layout)),
         'defrag',
       ],
-      done: isDoneQuery(ordered),
+      done: isDoneQuery(requestedAt),
       timeoutSeconds: seconds,
       undo: 'none-needed',
     },
   ];
-  const compacting: StepDraft = {
+  const compaction: StepDraft = {
     phase: 'etcd',
     kind: kinds.compact,
     node: cluster.first,
     resources: [healthCheck({ name: 'etcd-compacted', pki }, seconds)],
   };
-  const turn = { kind: kinds.defragment, back: kinds.serveAgain, needs: idsOf([compacting]) };
-  const turns = etcdRollingUpdate(cluster, inTurn, turn, (node) =>
-    members.some((member) => member.node === node && member.isDone) ? [] : defragmented(node),
+  const update = { kind: kinds.defragment, back: kinds.serveAgain, needs: idsOf([compaction]) };
+  const memberSteps = etcdRollingUpdate(cluster, nodesInOrder, update, (node) =>
+    members.some((member) => member.node === node && member.isDone) ? [] : defragResources(node),
   );
-  // before the sizes are checked: if they are still too large, the user deletes objects, and a resumed run must begin anew
-  const clearing = inTurn.map((node): StepDraft => ({
+  // before the sizes are checked: if they are still too large, the user deletes objects, and a resumed run must start over
+  const markerCleanup = nodesInOrder.map((node): StepDraft => ({
     phase: 'etcd',
     kind: kinds.clearProgress,
     node,
-    needs: idsOf(turns),
-    resources: [{ kind: 'absent', path: progress }],
+    needs: idsOf(memberSteps),
+    resources: [{ kind: 'absent', path: progressDirectory }],
   }));
-  const disarming = disarmStep(cluster, quotas.length === 0 ? undefined : Math.min(...quotas), idsOf(clearing));
-  return [compacting, ...turns, ...clearing, disarming, ...healthChecksAfter(withoutAilingWorkers(cluster), [disarming])];
+  const disarm = disarmStep(cluster, quotas.length === 0 ? undefined : Math.min(...quotas), idsOf(markerCleanup));
+  return [compaction, ...memberSteps, ...markerCleanup, disarm, ...healthChecksAfter(excludeUnhealthyWorkers(cluster), [disarm])];
 }
 
-/** A worker that was not Ready before is no failure of the defragmentation. */
-function withoutAilingWorkers(cluster: FoundCluster): FoundCluster {
-  const { state, nodes, away } = cluster;
-  const names = new Set(state.kind === 'degraded' ? state.away.map(({ host }) => host) : []);
-  const isAiling = ({ name, master }: SiteNode): boolean => !master && names.has(name);
-  return { ...cluster, nodes: nodes.filter((node) => !isAiling(node)), away: [...away, ...nodes.filter(isAiling)] };
+/** A worker that was already not Ready must not fail the defragmentation. */
+function excludeUnhealthyWorkers(cluster: FoundCluster): FoundCluster {
+  const { state, nodes, away: unreachable } = cluster;
+  const unhealthyHosts = new Set(state.kind === 'degraded' ? state.away.map(({ host }) => host) : []);
+  const isUnhealthyWorker = ({ name, master }: SiteNode): boolean => !master && unhealthyHosts.has(name);
+  return {
+    ...cluster,
+    nodes: nodes.filter((node) => !isUnhealthyWorker(node)),
+    away: [...unreachable, ...nodes.filter(isUnhealthyWorker)],
+  };
 }

@@ -8,7 +8,7 @@ export const drillOperation = clusterOperation(drillRequest, {
   allowedIn: ['standing', 'degraded'],
   steps: drillSteps,
   readOnly: true,
-  // no fault is injected without a new consent
+  // no fault is injected without a new confirmation
   resumable: 'never',
   rebootsHosts: true,
   hasReport: true,

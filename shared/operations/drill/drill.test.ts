@@ -18,7 +18,7 @@ const spec = specOf({ masters: 3, workers: 2 });
 const addressOf = (name: string) => spec.nodes.find((node) => node.name === name)?.address ?? '';
 type Answers = Readonly<Record<string, string | HostQueryResult>>;
 
-/** By a word of the question, or by a host and a word. */
+/** Query results, keyed by an argument of the query, or by a host and an argument. */
 const healthy: Answers = {
   services: 'kube-system/kube-dns 10.96.0.10 53 9153\n',
   images: 'registry.k8s.io/pause:3.10\ndocker.io/library/busybox:1.37.0\n',
@@ -26,20 +26,20 @@ const healthy: Answers = {
   test: { status: 1, output: '' },
 };
 
-function intentOf(answers: Answers = {}, more: Partial<DrillRequest> = {}, cluster: FoundCluster = foundWith(spec)) {
-  const request = { operation: 'drill', ordered: '20260131-093005', ...more } as const;
+function planDrill(answers: Answers = {}, overrides: Partial<DrillRequest> = {}, cluster: FoundCluster = foundWith(spec)) {
+  const request = { operation: 'drill', ordered: '20260131-093005', ...overrides } as const;
   const all = { ...healthy, ...answers };
   return planWith(drill, cluster, request, ({ host, argv }) => {
     const [found = ''] = [...argv.map((word) => `${host} ${word}`), ...argv].flatMap((key) => all[key] ?? []);
     return typeof found === 'string' ? { status: 0, output: found } : found;
   });
 }
-const refusals = (...given: Parameters<typeof intentOf>) =>
-  intentOf(...given).refused.map(({ code, host = '' }) => `${code} ${host}`.trim());
+const refusals = (...args: Parameters<typeof planDrill>) =>
+  planDrill(...args).refused.map(({ code, host = '' }) => `${code} ${host}`.trim());
 
-describe('the plan', () => {
-  test('has one fault after the other, the whole host last, and isolates the worker that has a DNS pod', () => {
-    const intent = intentOf({}, { unplug: 'm2' });
+describe('the plan of a drill', () => {
+  test('injects one fault at a time, unplugs a host last, and isolates the worker that has a DNS pod', () => {
+    const intent = planDrill({}, { unplug: 'm2' });
     const { steps } = planOf(foundWith(spec), intent.steps);
     expect(intent.refused).toEqual([]);
     expect(steps.map(({ needs }) => needs)).toEqual([[], ...steps.slice(0, -1).map(({ id }) => [id])]);
@@ -51,56 +51,56 @@ describe('the plan', () => {
       ...['api-server', 'etcd-member', 'etcd-leader', 'keepalived', 'master-network'].map((fault) => `${fault} m1,m2,m3`),
       ...['worker-network w2', 'unplug m2'],
     ]);
-    expect([intent.backup, intentOf().backup]).toEqual(['if-possible', 'none']);
+    expect([intent.backup, planDrill().backup]).toEqual(['if-possible', 'none']);
   });
 
-  test('heals every host that a fault may have hit, if it is cancelled', () => {
-    const healed = intentOf().cleanup?.filter(({ kind }) => kind.title === 'heal-fault');
-    expect(healed?.map(({ node }) => node.name)).toEqual(['m1', 'm2', 'm3', 'w2']);
+  test('heals every host that a fault may have hit if the drill is cancelled', () => {
+    const healSteps = planDrill().cleanup?.filter(({ kind }) => kind.title === 'heal-fault');
+    expect(healSteps?.map(({ node }) => node.name)).toEqual(['m1', 'm2', 'm3', 'w2']);
   });
 
   test.each([
     [{ ...spec.endpoint, balancer: 'nginx' }, ['keepalived', 'backend-network']],
     [{ kind: 'external', address: 'lb.example', port: 443 }, []],
-  ])('has the faults of its endpoint: %j', (endpoint, faults) => {
-    const own = faultsFor({ ...spec, endpoint } as ClusterSpec).filter(
+  ])('includes the faults that apply to the endpoint %j', (endpoint, faults) => {
+    const endpointFaults = faultsFor({ ...spec, endpoint } as ClusterSpec).filter(
       (one) => one === 'keepalived' || one === 'backend-network',
     );
-    expect(own).toEqual(faults);
+    expect(endpointFaults).toEqual(faults);
   });
 
-  test("takes its budget from today's spec, and a fault outlasts that", () => {
-    const today = withAccessOf(spec, { ...spec, drill: { apiSeconds: 2.5, workloadSeconds: 25 } });
-    expect(intentOf({}, {}, { ...foundWith(spec), spec: today }).setup).toMatchObject({
+  test('takes the downtime budget from the current spec, and makes each fault last longer', () => {
+    const currentSpec = withAccessOf(spec, { ...spec, drill: { apiSeconds: 2.5, workloadSeconds: 25 } });
+    expect(planDrill({}, {}, { ...foundWith(spec), spec: currentSpec }).setup).toMatchObject({
       seconds: 30,
       budget: { apiSeconds: 2.5 },
     });
-    expect(withAccessOf(today, spec)).not.toHaveProperty('drill');
+    expect(withAccessOf(currentSpec, spec)).not.toHaveProperty('drill');
   });
 
-  test('says so if the test pods have no image', () => {
-    expect(intentOf({ images: 'docker.io/library/busybox:1 $(reboot)' }).warnings).toMatchObject([
+  test('warns if the image of the test pods is missing', () => {
+    expect(planDrill({ images: 'docker.io/library/busybox:1 $(reboot)' }).warnings).toMatchObject([
       { code: 'drill.no-test-image' },
     ]);
   });
 });
 
-describe('it is refused', () => {
+describe('a drill is refused', () => {
   test('with fewer than three masters, a learner, or a node that does not answer', () => {
     expect(refusals({}, {}, foundWith(specOf({ masters: 2, workers: 1 })))).toEqual(['drill.too-few-masters']);
-    const own = memberOf('m1', ['m1', 'm2', 'm3']);
-    const members = own.members?.map((member) => ({ ...member, learner: member.name === 'm3' }));
-    expect(intentOf({}, {}, foundWith(spec, { m1: { etcd: { ...own, members } } })).refused).toMatchObject([
+    const etcdView = memberOf('m1', ['m1', 'm2', 'm3']);
+    const members = etcdView.members?.map((member) => ({ ...member, learner: member.name === 'm3' }));
+    expect(planDrill({}, {}, foundWith(spec, { m1: { etcd: { ...etcdView, members } } })).refused).toMatchObject([
       { code: 'drill.learner', params: { name: 'm3', voters: 2 } },
     ]);
     expect(refusals({}, {}, foundWith(spec, { w1: { reached: false } }))).toEqual(['drill.degraded']);
   });
 
-  test('if all DNS pods are on one node; one that is being deleted does not count', () => {
+  test('if all DNS pods are on one node, not counting terminating pods', () => {
     expect(refusals({ 'k8s-app=kube-dns': 'a w1 \nb w1 \nc m1 2026-01-31T09:30:00Z\n' })).toEqual(['drill.dns-on-one-node']);
   });
 
-  test("if a kubelet or kube-proxy points at one master, unless that is the kubelet's own", () => {
+  test("if a kubelet or kube-proxy points at a single master, except a master's kubelet at itself", () => {
     const server = `https://${addressOf('m2')}:6443`;
     expect(refusals({ sed: server })).toEqual(['m1', 'm3', 'w1', 'w2'].map((host) => `drill.pinned-client ${host}`));
     expect(refusals({ 'kube-proxy': `data:\n  kubeconfig.conf: |\n        server: ${server}\n` })).toEqual([
@@ -108,14 +108,14 @@ describe('it is refused', () => {
     ]);
   });
 
-  test('if a host has IPsec policies, only for its network, and while a fault is active', () => {
+  test('for network faults on a host with IPsec policies, and while an earlier fault is active', () => {
     const ipsec = { 'm2 xfrm': 'src 10.0.0.0/8 dst 10.0.0.0/8\n\tdir out priority 5\n', 'w1 xfrm': { status: 2, output: '' } };
     expect(refusals(ipsec)).toEqual(['drill.cannot-isolate m2']);
     expect(refusals(ipsec, { faults: ['etcd-leader'] })).toEqual([]);
     expect(refusals({ ...ipsec, 'm2 test': '' })).toEqual(['drill.fault-active m2']);
   });
 
-  test('for a fault, a node or a Service that the cluster does not have, and without any fault', () => {
+  test('for an unknown fault, node or Service, and for an empty list of faults', () => {
     expect(refusals({}, { faults: ['backend-network'], reboot: 'x', services: ['a/b'] })).toEqual([
       'leave.unknown',
       'drill.no-such-fault',
@@ -125,8 +125,8 @@ describe('it is refused', () => {
   });
 });
 
-test('pod to pod is measured between nodes without the fault, and a reused connection aims at a balanced victim', () => {
-  const { setup } = intentOf();
+test('probes pod-to-pod traffic between unaffected nodes, and pins reused connections to the faulty backend', () => {
+  const { setup } = planDrill();
   const node = (name: string) => setup.nodes.find((one) => one.name === name) ?? expect.unreachable();
   const addresses = 'Service 10.96.0.9 \nPod 10.244.0.5 m1\nPod 10.244.1.5 w1\nPod $(x) w2\nPod 10.244.2.5 w2\n';
   const probes = probesOf({ ...setup, isBalanced: true }, node('w1'), node('m1'), addresses);
@@ -138,20 +138,20 @@ test('pod to pod is measured between nodes without the fault, and a reused conne
 });
 
 describe('with LVS', () => {
-  const withDirectors = (inSpec: readonly number[], reached = inSpec): FoundCluster => ({
+  const withDirectors = (inSpec: readonly number[], reachable = inSpec): FoundCluster => ({
     ...foundWith(lvsSpec(...inSpec)),
-    endpointHosts: reached.map((host) => runningDirector(host)),
+    endpointHosts: reachable.map((host) => runningDirector(host)),
   });
 
-  test('Keepalived is frozen on a director, and healed there after a cancel', () => {
-    const { refused, steps, cleanup = [] } = intentOf({}, { faults: ['keepalived'] }, withDirectors([3, 4]));
+  test('freezes Keepalived on a director, and heals it there after a cancel', () => {
+    const { refused, steps, cleanup = [] } = planDrill({}, { faults: ['keepalived'] }, withDirectors([3, 4]));
     const names = ['lvs-10-0-0-3', 'lvs-10-0-0-4'];
     expect(refused).toEqual([]);
     expect(steps[1]?.resources).toMatchObject([{ fault: 'keepalived', hosts: names }]);
     expect(cleanup.slice(0, -1).map(({ node }) => node.name)).toEqual(names);
   });
 
-  test('it needs a second director, and all of them reached', () => {
+  test('refuses a drill with a single director, or with an unreachable one', () => {
     expect(refusals({}, {}, withDirectors([3]))).toEqual(['check.one-director']);
     expect(refusals({}, {}, withDirectors([3, 4], [3]))).toEqual(['drill.degraded']);
   });

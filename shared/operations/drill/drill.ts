@@ -32,7 +32,7 @@ import { wantedEndpointHosts } from '../../cluster/endpoint-hosts.ts';
 import type { HostQuery } from '../queries.ts';
 import { listedEndpointHosts } from '../../spec/endpoint-hosts.ts';
 
-/** A fault outlasts the budget by this time, so that an outage that ends only with it fails. */
+/** A fault lasts this much longer than the budget, so that an outage that ends only when the fault heals fails the drill. */
 const marginSeconds = 5;
 const probesManifest = `${barqueFiles.run}/drill.yaml`;
 
@@ -50,19 +50,19 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
   queries: (cluster) => [servicesQuery(cluster), imagesQuery(cluster), ...preflightQueries(cluster)],
   plan: (cluster, request, answerTo) => {
     const { spec, first, nodes } = cluster;
-    const { nodes: withDns } = dnsNodes(answerTo(dnsQuery(cluster)).output);
-    const worker = cluster.workers.find(({ hostname }) => withDns.includes(hostname)) ?? cluster.workers[0];
+    const { nodes: dnsHostnames } = dnsNodes(answerTo(dnsQuery(cluster)).output);
+    const worker = cluster.workers.find(({ hostname }) => dnsHostnames.includes(hostname)) ?? cluster.workers[0];
     const endpointHosts = wantedEndpointHosts(cluster);
     const targets: Partial<Record<FaultName, readonly SiteNode[]>> = {
       'worker-network': [worker ?? []].flat(),
       ...(listedEndpointHosts(spec).length > 0 && { keepalived: endpointHosts }),
     };
-    const possible = faultsFor(spec).map((fault): Fault => ({
+    const supported = faultsFor(spec).map((fault): Fault => ({
       fault,
       hosts: (targets[fault] ?? cluster.masters).map(({ name }) => name),
     }));
     const faults = [
-      ...possible.filter(({ fault }) => request.faults?.some((one) => one === fault) ?? true),
+      ...supported.filter(({ fault }) => request.faults?.some((one) => one === fault) ?? true),
       ...(['reboot', 'unplug'] as const).flatMap((fault): Fault[] => {
         const node = request[fault];
         return node === undefined ? [] : [{ fault, hosts: [node] }];
@@ -70,7 +70,7 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
     ];
     const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answerTo);
     const senders = [...new Set([...cluster.workers, ...cluster.masters])].slice(0, 3);
-    const setup = setupOf(
+    const setup = buildSetup(
       cluster,
       request,
       senders,
@@ -90,52 +90,56 @@ export const drill: Planner<DrillRequest, Intent & { readonly setup: DrillSetup 
       { kind: 'manifest', path: probesManifest, content: drillManifest(setup.namespace, senders, image) },
       ...(image === undefined ? [] : [healthCheck({ name: 'system-pods-ready', namespaces: [setup.namespace] }, 120)]),
     ]);
-    const healthChecks = healthChecksOf(cluster);
-    const end = step(kinds.deleteProbes, withoutProbes(first.layout));
-    // named after the cluster: the master that runs them need not be the one that they hit
+    const healthChecks = buildHealthChecks(cluster);
+    const end = step(kinds.deleteProbes, deleteProbeResources(first.layout));
+    // named after the cluster, because the master that runs these steps need not be the fault's target
     const injections = faults.map((one) => ({
       ...step(kinds.faultStep(one.fault), [{ kind: 'fault', ...one, healthChecks }]),
       of: spec,
     }));
     const steps = [start, ...injections, end].map((one, at, all) => ({
       ...one,
-      needs: all.slice(Math.max(0, at - 1), at).map(({ kind, node, of = node }) => stepId(kind, of)),
+      needs: all.slice(Math.max(0, at - 1), at).map(({ kind, node, of: subject = node }) => stepId(kind, subject)),
     }));
     const cleanup = { after: stepId(kinds.startProbes, first), unless: stepId(kinds.deleteProbes, first), timeoutSeconds: 60 };
-    const hit = (some: readonly Fault[]) => new Set(some.flatMap(({ hosts }) => hosts));
+    const affectedHosts = (subset: readonly Fault[]) => new Set(subset.flatMap(({ hosts }) => hosts));
     const losesHost = request.reboot !== undefined || request.unplug !== undefined;
     return {
       refused: first.facts.kernel.includes(practiceKernel)
         ? [problem('drill.practice', {})]
         : [
             ...unknownNodes(cluster, [request.reboot ?? [], request.unplug ?? []].flat()),
-            ...impossible(request, possible, faults),
+            ...checkFaultsSupported(request, supported, faults),
             ...unknownServices,
-            ...obstacles(cluster, hit(faults.filter(({ fault }) => fault.endsWith('-network'))), answerTo),
+            ...obstacles(cluster, affectedHosts(faults.filter(({ fault }) => fault.endsWith('-network'))), answerTo),
           ],
       warnings: image === undefined ? [problem('drill.no-test-image', {}, { host: first.name })] : [],
       steps,
       cleanup: [
         ...[...nodes, ...endpointHosts]
-          .filter(({ name }) => hit(faults).has(name))
-          .map((node): CleanupStep => ({ ...step(kinds.healFault, [healed]), node, ...cleanup })),
+          .filter(({ name }) => affectedHosts(faults).has(name))
+          .map((node): CleanupStep => ({ ...step(kinds.healFault, [healCommand]), node, ...cleanup })),
         { ...end, of: { name: `${first.name}@cleanup` }, ...cleanup },
       ],
       setup,
-      notes: () => notesOf(setup, faults, worker),
+      notes: () => buildNotes(setup, faults, worker),
       backup: losesHost ? 'if-possible' : 'none',
       after: (record) => record,
     };
   },
 };
 
-function impossible({ faults: asked = [] }: DrillRequest, possible: readonly Fault[], chosen: readonly Fault[]): Problem[] {
-  const names: FaultName[] = possible.map(({ fault }) => fault);
-  const faults = asked.filter((fault) => !names.includes(fault));
+function checkFaultsSupported(
+  { faults: requested = [] }: DrillRequest,
+  supported: readonly Fault[],
+  chosen: readonly Fault[],
+): Problem[] {
+  const names: FaultName[] = supported.map(({ fault }) => fault);
+  const faults = requested.filter((fault) => !names.includes(fault));
   return faults.length > 0 || chosen.length === 0 ? [problem('drill.no-such-fault', { faults, possible: names })] : [];
 }
 
-function setupOf(
+function buildSetup(
   { spec, nodes, first, endpointHosts }: FoundCluster,
   request: DrillRequest,
   senders: readonly SiteNode[],
@@ -143,16 +147,16 @@ function setupOf(
 ): DrillSetup {
   const budget = spec.drill ?? drillBudget.parse({});
   const { virtualAddress, virtualService, serving } = endpointOf(spec.endpoint);
-  const named = ({ name, hostname, nodeAddress, master }: SiteNode): DrillNode => ({ name, hostname, nodeAddress, master });
+  const toDrillNode = ({ name, hostname, nodeAddress, master }: SiteNode): DrillNode => ({ name, hostname, nodeAddress, master });
   return {
     budget,
     seconds: Math.ceil(Math.max(budget.apiSeconds, budget.workloadSeconds)) + marginSeconds,
-    nodes: nodes.map(named),
+    nodes: nodes.map(toDrillNode),
     senders: senders.map(({ name }) => name),
     endpoint: { address: spec.endpoint.address, port: spec.endpoint.port },
     isBalanced: virtualAddress === undefined || serving !== undefined,
     vip: virtualAddress ?? virtualService?.address,
-    endpointHosts: wantedEndpointHosts({ spec, endpointHosts }).map(named),
+    endpointHosts: wantedEndpointHosts({ spec, endpointHosts }).map(toDrillNode),
     etcd: { pki: etcdClientPkiOf(spec, first.layout), isStacked: spec.etcd.topology === 'stacked' },
     // behind port forwarding sshd has another port than the spec says, which is usually 22
     sshPorts: [...new Set([22, ...spec.nodes.map(({ port }) => port)])].slice(0, 20),
@@ -162,33 +166,37 @@ function setupOf(
   };
 }
 
-const healthChecksOf = (cluster: FoundCluster): HealthCheckResource[] => [
+const buildHealthChecks = (cluster: FoundCluster): HealthCheckResource[] => [
   healthCheck({ name: 'api-servers-ready', servers: cluster.masters.map((node) => api(cluster, node)) }, 240),
   ...healthChecksAfter(cluster, []).flatMap(({ resources }) => resources.filter((resource) => resource.kind === 'proof')),
 ];
 
-const healed: Resource = {
+const healCommand: Resource = {
   kind: 'command',
   unit: 'heal-fault',
-  // the timer may be faster
+  // the timer may have healed the fault already
   argv: ['sh', '-c', 'sh "$0"; true', healScript],
   done: ['test', '!', '-e', faultDirectory],
   timeoutSeconds: 30,
   undo: 'none-needed',
 };
 
-const namespaces = (layout: HostLayout, verb: string, ...more: string[]): string =>
-  commandLine(kubectl(layout, verb, 'namespaces', '-l', drillLabel, ...more));
-const withoutProbes = (layout: HostLayout): Resource[] => [
+const namespacesCommand = (layout: HostLayout, verb: string, ...args: string[]): string =>
+  commandLine(kubectl(layout, verb, 'namespaces', '-l', drillLabel, ...args));
+const deleteProbeResources = (layout: HostLayout): Resource[] => [
   {
     kind: 'command',
     unit: 'delete-drill-pods',
     // after a cancel the API may still be failing over
-    argv: ['sh', '-c', `for try in 1 2 3 4; do ${namespaces(layout, 'delete', '--wait=false')} && exit; sleep 2; done; exit 1`],
+    argv: [
+      'sh',
+      '-c',
+      `for try in 1 2 3 4; do ${namespacesCommand(layout, 'delete', '--wait=false')} && exit; sleep 2; done; exit 1`,
+    ],
     done: [
       'sh',
       '-c',
-      `left=$(${namespaces(layout, 'get', '--field-selector=status.phase=Active', '-o', 'name')}) && [ -z "$left" ]`,
+      `left=$(${namespacesCommand(layout, 'get', '--field-selector=status.phase=Active', '-o', 'name')}) && [ -z "$left" ]`,
     ],
     timeoutSeconds: 60,
     undo: 'none-needed',
@@ -196,9 +204,9 @@ const withoutProbes = (layout: HostLayout): Resource[] => [
   { kind: 'absent', path: probesManifest },
 ];
 
-function notesOf({ seconds, budget }: DrillSetup, faults: readonly Fault[], worker: SiteNode | undefined): Words[] {
+function buildNotes({ seconds, budget }: DrillSetup, faults: readonly Fault[], worker: SiteNode | undefined): Words[] {
   const hosts = (...names: FaultName[]) => faults.filter(({ fault }) => names.includes(fault)).flatMap((one) => one.hosts);
-  const whole = [...new Set(hosts('reboot', 'unplug'))].join(', ');
+  const stoppedHosts = [...new Set(hosts('reboot', 'unplug'))].join(', ');
   return [
     {
       en: `Each fault lasts ${seconds} s. A timer on its host heals it, even if Barque is killed or this computer is lost.`,
@@ -219,8 +227,13 @@ function notesOf({ seconds, budget }: DrillSetup, faults: readonly Fault[], work
           },
         ]
       : []),
-    ...(whole === ''
+    ...(stoppedHosts === ''
       ? []
-      : [{ en: `${whole}: not drained first, so all pods there stop.`, zh: `${whole}：不会先排空，其上所有 Pod 都将停止。` }]),
+      : [
+          {
+            en: `${stoppedHosts}: not drained first, so all pods there stop.`,
+            zh: `${stoppedHosts}：不会先排空，其上所有 Pod 都将停止。`,
+          },
+        ]),
   ];
 }

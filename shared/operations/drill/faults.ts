@@ -2,7 +2,7 @@ import { endpointOf } from '../../components/chosen.ts';
 import { type TimedFault, timedFaults } from '../../plan/resources/fault.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 
-/** The faults that a cluster with this spec can have. */
+/** Lists the faults that can be injected into a cluster with this spec. */
 export function faultsFor({ endpoint, nodes }: ClusterSpec): TimedFault[] {
   const { virtualAddress, virtualService, serving } = endpointOf(endpoint);
   const applies: Partial<Record<TimedFault, boolean>> = {

@@ -30,48 +30,53 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
 ];
 
 /**
- * What shows without any fault that the cluster cannot stand the loss of a master, and what would keep a fault from healing.
+ * Finds visible reasons why the cluster would not survive the loss of a master, and anything that would keep a fault from
+ * healing.
  * @param isolated the hosts whose network may be cut
  */
 export function obstacles(cluster: FoundCluster, isolated: ReadonlySet<string>, answerTo: AnswerTo): Problem[] {
   const { masters, nodes } = cluster;
-  const pinned = (client: string, kubeconfig: string, own?: SiteNode): Problem[] => {
+  const checkPinnedClient = (client: string, kubeconfig: string, clientNode?: SiteNode): Problem[] => {
     const [, server] = /https:\/\/([\w.-]+)/.exec(kubeconfig) ?? [];
-    const master = masters.find((one) => one !== own && (one.nodeAddress === server || one.hostname === server));
-    return master ? [problem('drill.pinned-client', { client, master: master.name }, own && { host: own.name })] : [];
+    const master = masters.find((one) => one !== clientNode && (one.nodeAddress === server || one.hostname === server));
+    return master
+      ? [problem('drill.pinned-client', { client, master: master.name }, clientNode && { host: clientNode.name })]
+      : [];
   };
-  const [only, ...more] = dnsNodes(answerTo(dnsQuery(cluster)).output).nodes;
-  const quorum = quorumObstacles(cluster);
+  const [dnsNode, ...otherDnsNodes] = dnsNodes(answerTo(dnsQuery(cluster)).output).nodes;
+  const quorumProblems = checkQuorum(cluster);
   return [
-    ...quorum,
-    ...(only !== undefined && more.length === 0 && masters.length >= 3 ? [problem('drill.dns-on-one-node', { node: only })] : []),
-    ...pinned('kube-proxy', /^ *server: \S+/m.exec(answerTo(kubeProxyQuery(cluster)).output)?.[0] ?? ''),
+    ...quorumProblems,
+    ...(dnsNode !== undefined && otherDnsNodes.length === 0 && masters.length >= 3
+      ? [problem('drill.dns-on-one-node', { node: dnsNode })]
+      : []),
+    ...checkPinnedClient('kube-proxy', /^ *server: \S+/m.exec(answerTo(kubeProxyQuery(cluster)).output)?.[0] ?? ''),
     ...nodes.flatMap((node) => {
       const { kubeletServer, activeFault, xfrmPolicies } = nodeQueries(node);
       const [hasFault, policies] = [answerTo(activeFault).status === 0, answerTo(xfrmPolicies)];
       const host = { host: node.name };
-      const isUsable = policies.status === 0 && !/^\s*dir /m.test(policies.output);
+      const canIsolate = policies.status === 0 && !/^\s*dir /m.test(policies.output);
       return [
-        ...pinned('kubelet', answerTo(kubeletServer).output, node),
+        ...checkPinnedClient('kubelet', answerTo(kubeletServer).output, node),
         ...(hasFault ? [problem('drill.fault-active', {}, host)] : []),
-        ...(!hasFault && isolated.has(node.name) && !isUsable ? [problem('drill.cannot-isolate', {}, host)] : []),
+        ...(!hasFault && isolated.has(node.name) && !canIsolate ? [problem('drill.cannot-isolate', {}, host)] : []),
       ];
     }),
   ];
 }
 
-function quorumObstacles(cluster: FoundCluster): Problem[] {
-  const { spec, masters, away, observed, state } = cluster;
-  const count = masters.length + away.filter(({ master }) => master).length;
+function checkQuorum(cluster: FoundCluster): Problem[] {
+  const { spec, masters, away: unreachable, observed, state } = cluster;
+  const count = masters.length + unreachable.filter(({ master }) => master).length;
   if (count < 3) return [problem('drill.too-few-masters', { masters: count })];
   const members = observed.hosts.find(({ etcd }) => etcd?.members)?.etcd?.members ?? [];
   const learners = members.filter(({ learner }) => learner);
   if (learners.length > 0)
     return learners.map(({ id, name }) => problem('drill.learner', { id, name, voters: members.length - learners.length }));
-  const listed = listedEndpointHosts(spec).length;
+  const endpointHostCount = listedEndpointHosts(spec).length;
   const declared = declaredHostsOf(spec.endpoint.kind);
-  if (declared && listed === 1) return [declared.problems.single()];
-  return state.kind === 'standing' && away.length === 0 && wantedEndpointHosts(cluster).length === listed
+  if (declared && endpointHostCount === 1) return [declared.problems.single()];
+  return state.kind === 'standing' && unreachable.length === 0 && wantedEndpointHosts(cluster).length === endpointHostCount
     ? []
     : [problem('drill.degraded', {})];
 }

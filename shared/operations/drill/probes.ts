@@ -3,7 +3,7 @@ import { yaml } from '../../model/text/yaml.ts';
 import type { Probe } from '../run/availability.ts';
 import type { DrillNode, DrillSetup } from './setup.ts';
 
-/** On the namespace of every drill, so that a later one deletes what a killed one has left. */
+/** Labels every drill's namespace, so that a later drill deletes what a killed one has left. */
 export const drillLabel = 'barque/drill';
 const port = 8080;
 /** The pods of a drill that was killed end after this time. */
@@ -49,10 +49,10 @@ export function drillManifest(namespace: string, nodes: readonly DrillNode[], im
   });
   const workloads = [
     { apiVersion: 'v1', kind: 'Service', metadata: { name: 'probe', namespace }, spec: { selector: labels, ports: [{ port }] } },
-    ...nodes.map(({ hostname }, at) => ({
+    ...nodes.map(({ hostname }, index) => ({
       apiVersion: 'batch/v1',
       kind: 'Job',
-      metadata: { name: `probe-${at}`, namespace },
+      metadata: { name: `probe-${index}`, namespace },
       spec: {
         activeDeadlineSeconds: podSeconds,
         ttlSecondsAfterFinished: 0,
@@ -68,13 +68,16 @@ export function drillManifest(namespace: string, nodes: readonly DrillNode[], im
     .join('---\n');
 }
 
-/** The arguments of kubectl for `probesOf`. */
+/** The kubectl arguments that list the addresses of the test Service and pods. */
 export const addressesQuery = (namespace: string): string[] => [
   ...['-n', namespace, 'get', 'services,pods', '-o'],
   'jsonpath={range .items[*]}{.kind} {.spec.clusterIP}{.status.podIP} {.spec.nodeName}{"\\n"}{end}',
 ];
 
-/** The probes that a node sends during a fault. Reused connections lead to the victim if they can: that is the worst case. */
+/**
+ * Builds the probes that a node sends during a fault. Reused connections go to the faulty node if possible, which is the worst
+ * case.
+ */
 export function probesOf(setup: DrillSetup, sender: DrillNode, victim: DrillNode, addresses: string): Probe[] {
   const { endpoint, namespace, isBalanced } = setup;
   const api = (['new', 'reused'] as const).flatMap((connection): Probe[] => {
@@ -89,18 +92,21 @@ export function probesOf(setup: DrillSetup, sender: DrillNode, victim: DrillNode
       { ...common, id: `api-write-${connection}`, path: `${path}/configmaps`, writes: connection, periodMs: periodsMs.write },
     ];
   });
-  const found = addresses
+  const objects = addresses
     .split('\n')
     .map((line) => line.split(' '))
     .flatMap(([kind, address = '', node = '']) => (ipv4.safeParse(address).success ? [{ kind, address, node }] : []));
-  const service = found.find(({ kind }) => kind === 'Service');
-  const pods = found.filter(({ kind, node }) => kind === 'Pod' && node !== victim.hostname);
-  const [own, peer] = [pods.find(({ node }) => node === sender.hostname), pods.find(({ node }) => node !== sender.hostname)];
-  const page = (id: string, address: string, path: string): Probe => ({ id, kind: 'http', address, port, path });
+  const service = objects.find(({ kind }) => kind === 'Service');
+  const pods = objects.filter(({ kind, node }) => kind === 'Pod' && node !== victim.hostname);
+  const [localPod, peerPod] = [
+    pods.find(({ node }) => node === sender.hostname),
+    pods.find(({ node }) => node !== sender.hostname),
+  ];
+  const httpProbe = (id: string, address: string, path: string): Probe => ({ id, kind: 'http', address, port, path });
   return [
     ...api,
     ...setup.probes,
-    ...(service ? [page('service', service.address, '/')] : []),
-    ...(own && peer ? [page('pod-to-pod', own.address, `/cgi-bin/peer?${peer.address}`)] : []),
+    ...(service ? [httpProbe('service', service.address, '/')] : []),
+    ...(localPod && peerPod ? [httpProbe('pod-to-pod', localPod.address, `/cgi-bin/peer?${peerPod.address}`)] : []),
   ];
 }

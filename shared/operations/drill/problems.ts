@@ -25,7 +25,7 @@ export const drillProblems = {
   'drill.no-such-fault': kind<{ faults: readonly string[]; possible: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'This cluster cannot have the chosen faults',
+      what: 'The chosen faults do not apply to this cluster',
       found: list(p.faults) || 'no fault',
       expected: `some of ${list(p.possible)}`,
       remedies: ['Choose among these'],
@@ -70,7 +70,7 @@ export const drillProblems = {
   'drill.degraded': kind<None>({
     retry: true,
     en: () => ({
-      what: 'The cluster may not stand another fault',
+      what: 'The cluster may not survive another fault',
       found: 'a node, an API server or an etcd member that is unreachable or unhealthy',
       expected: 'a healthy cluster; no fault was injected',
       remedies: ["Repair what the cluster's status shows"],
@@ -243,7 +243,7 @@ export const drillProblems = {
   'drill.keeps-failing': kind<{ fault: string; failed: number; sent: number }>({
     retry: true,
     en: (p) => ({
-      what: 'API requests still failed after the budget was spent',
+      what: 'API requests still failed after the downtime budget was used up',
       found: `${faultName(p.fault, 'en')}: ${p.failed} of ${p.sent} requests failed or took more than 2 s`,
       expected: 'masters that carry the load without one of them',
       remedies: ["Check the remaining masters' CPU load and etcd's disk latency"],
@@ -280,7 +280,7 @@ export const drillProblems = {
       expected: `${p.budget} s at most`,
       remedies: [
         'A Service needs replicas on several nodes. For the API, check whether the switches accept gratuitous ARP, and the load of the masters',
-        'If the site accepts this outage, raise the budget under drill in the spec',
+        'If this outage is acceptable, raise the budget under drill in the spec',
       ],
     }),
     zh: (p) => ({

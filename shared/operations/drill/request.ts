@@ -8,13 +8,13 @@ export const drillRequest = z.object({
   operation: z.literal('drill'),
   /** When it was requested. */
   ordered: backupName,
-  /** By default all that the cluster can have. */
+  /** By default all faults that apply to the cluster. */
   faults: z.array(z.enum(timedFaults)).max(timedFaults.length).optional(),
   /** A node that is rebooted at the end, without a drain. */
   reboot: z.string().optional(),
   /** A node whose power the operator cuts at the end. */
   unplug: z.string().optional(),
-  /** Without the backup that precedes the loss of a whole host. */
+  /** Skips the backup that precedes a reboot or a power cut. */
   skipBackup: z.boolean().optional(),
   ...monitorFields,
 });

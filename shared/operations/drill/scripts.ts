@@ -1,12 +1,12 @@
 import { quoted } from '../../model/text/shell-words.ts';
 import { barqueFiles } from '../../model/layout.ts';
 
-// Facts: ip-xfrm(8), systemd-run(1).
+// See: ip-xfrm(8), systemd-run(1).
 
 /** Exists from before a fault until it has healed. A boot deletes it, as it ends every fault. */
 export const faultDirectory = `${barqueFiles.run}/fault`;
 export const healScript = `${faultDirectory}/heal`;
-const armed = `${faultDirectory}/armed`;
+const armedMarker = `${faultDirectory}/armed`;
 const unit = 'barque-heal';
 
 /** Shell commands that break something, and those that undo it. Undoing may be repeated, and needs nothing but the kernel. */
@@ -15,26 +15,29 @@ export interface Breakage {
   readonly undo: readonly string[];
 }
 
-/** The kubelet starts it again. */
+/** Kills processes. There is nothing to undo, because the kubelet restarts them. */
 export const killed = (pids: readonly number[]): Breakage => ({ inject: [`kill -KILL ${pids.join(' ')}`], undo: [] });
 
-/** Unlike a killed process, a frozen one stays away for a known time, and closes no connection: the worse case for its clients. */
+/**
+ * Freezes processes. Unlike a killed process, a frozen one is down for a known time and closes no connections, which is worse for
+ * clients.
+ */
 export const frozen = (pids: readonly number[]): Breakage => ({
   // a short-lived child may have ended since it was listed
   inject: [`kill -STOP ${pids.join(' ')} || kill -STOP ${pids[0] ?? ''}`],
   undo: [`kill -CONT ${pids.join(' ')}`],
 });
 
-/** A host that is really gone does not answer ARP for the VIP. Keepalived notices the missing address when it runs again. */
+/** Removes the VIP, since a failed host would not answer ARP for it. Keepalived notices the missing address when it resumes. */
 export const withoutAddress = (address: string): Breakage => ({
   inject: [`ip -o -4 address show to ${address}/32 | while read -r _ nic _ cidr _; do ip address del "$cidr" dev "$nic"; done`],
-  // so that it wakes up to the new holder's adverts
+  // so that Keepalived resumes with the new holder's VRRP advertisements waiting
   undo: ['sleep 0.5'],
 });
 
 /**
- * Drops all IPv4 traffic of a host but SSH, loopback and that with its pods, whose liveness probes would restart them.
- * IPsec policies do that with iproute2 alone, beside any firewall, and the kernel deletes them by itself when their time is over.
+ * Drops all IPv4 traffic of a host except SSH, loopback and pod traffic (failing liveness probes would restart the pods). IPsec
+ * policies need only iproute2, coexist with any firewall, and are deleted by the kernel when they expire.
  */
 export function isolated(sshPorts: readonly number[], podSubnet: string, seconds: number): Breakage {
   const any = 'src 0.0.0.0/0 dst 0.0.0.0/0';
@@ -65,27 +68,27 @@ export function isolated(sshPorts: readonly number[], podSubnet: string, seconds
   };
 }
 
-/** A second later, so that the request is answered first. */
+/** Reboots after a second, so that the command returns first. */
 export const rebooted: Breakage = {
   inject: ['systemd-run --quiet --on-active=1 --timer-property=AccuracySec=100ms systemctl reboot'],
   undo: [],
 };
 
 /**
- * The script that injects a fault. It arms a timer of systemd first, in the same process, so that nothing is broken without one,
- * whatever happens to Barque or its connection. If any part fails, it undoes the others.
+ * Builds the script that injects a fault. It first arms a systemd timer, in the same process, so that the fault heals whatever
+ * happens to Barque or its connection. If any part fails, the script undoes the others.
  */
 export function injection(parts: readonly Breakage[], seconds: number): string {
   const undo = parts.toReversed().flatMap((part) => part.undo);
-  const heal = [`rm -f ${armed}`, ...undo, `systemctl stop ${unit}.timer`, `rm -rf ${faultDirectory}`].join('\n');
+  const heal = [`rm -f ${armedMarker}`, ...undo, `systemctl stop ${unit}.timer`, `rm -rf ${faultDirectory}`].join('\n');
   const steps = [
     `printf '%s\\n' "$heal" >${healScript}`,
-    `true >${armed}`,
+    `true >${armedMarker}`,
     `systemd-run --quiet --unit=${unit} --on-active=${seconds} --timer-property=AccuracySec=100ms /bin/sh ${healScript}`,
     `systemctl --quiet is-active ${unit}.timer`,
     ...parts.flatMap((part) => part.inject),
-    // a host that stood still meanwhile has healed too early
-    `[ -e ${armed} ]`,
+    // if the host stalled meanwhile, the timer has fired too early
+    `[ -e ${armedMarker} ]`,
   ];
   return `trap '' HUP PIPE
 heal=${quoted(heal)}

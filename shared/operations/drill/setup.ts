@@ -15,7 +15,7 @@ export interface DrillSetup {
   /** How long a fault lasts. */
   readonly seconds: number;
   readonly nodes: readonly DrillNode[];
-  /** The nodes that may send the probes, and have a test pod if there are any. The first without the fault does. */
+  /** The nodes that may send the probes; each runs a test pod if the image is available. The first unaffected one is used. */
   readonly senders: readonly string[];
   readonly endpoint: { readonly address: string; readonly port: number };
   /** Whether a connection to the endpoint may lead to any master. */
@@ -29,6 +29,6 @@ export interface DrillSetup {
   readonly podSubnet: string;
   /** The namespace of the test pods, and of the objects that the probes write. */
   readonly namespace: string;
-  /** Those of DNS and of the operator's Services. */
+  /** The probes for DNS and for the operator's Services. */
   readonly probes: readonly Probe[];
 }

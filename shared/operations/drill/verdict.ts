@@ -5,49 +5,49 @@ import { type Problem, problem } from '../../problems/problem.ts';
 import { longestOutage } from '../run/availability.ts';
 import type { FaultResult, ProbeResult } from '../run/fault-result.ts';
 
-/** Requests that fail for this long after the budget is spent are no accident, in ms. */
+/** Requests that keep failing for this long after the budget is used up count as a persistent failure, in ms. */
 const persistentMs = 2000;
 
 const isApi = ({ probe }: ProbeResult): boolean => probe.startsWith('api-');
 export const isOverBudget = (probe: ProbeResult): boolean => longestOutage(probe) > probe.budgetMs;
 export const inSeconds = (ms: number): number => Math.round(ms / 100) / 10;
 
-/** Why a fault fails the drill, by its most likely cause; empty if it passes. */
+/** Returns the most likely reasons why a fault fails the drill; empty if it passes. */
 export function findingsOf({ fault, host, holders, isBalanced, injectedAt, healedAt, probes }: FaultResult): Problem[] {
-  const at = { host };
-  const worst = (some: readonly ProbeResult[]) => {
-    const [first] = some.filter(isOverBudget).toSorted((a, b) => longestOutage(b) - longestOutage(a));
+  const location = { host };
+  const findWorstOutage = (candidates: readonly ProbeResult[]) => {
+    const [first] = candidates.filter(isOverBudget).toSorted((a, b) => longestOutage(b) - longestOutage(a));
     return first && { fault, probe: first.probe, seconds: inSeconds(longestOutage(first)), budget: first.budgetMs / 1000 };
   };
   const apiFinding = (): Problem | undefined => {
-    if (holders !== undefined && holders.length > 1) return problem('drill.split-brain', { fault, holders }, at);
-    if (holders?.length === 0) return problem('drill.no-vip', { fault }, at);
-    const fresh = probes.filter((probe) => isApi(probe) && probe.probe.endsWith('-new'));
-    const outage = worst(fresh);
-    if (outage) return problem('drill.over-budget', outage, at);
-    const failing = fresh.find(({ errors, budgetMs }) =>
+    if (holders !== undefined && holders.length > 1) return problem('drill.split-brain', { fault, holders }, location);
+    if (holders?.length === 0) return problem('drill.no-vip', { fault }, location);
+    const newConnectionProbes = probes.filter((probe) => isApi(probe) && probe.probe.endsWith('-new'));
+    const outage = findWorstOutage(newConnectionProbes);
+    if (outage) return problem('drill.over-budget', outage, location);
+    const failing = newConnectionProbes.find(({ errors, budgetMs }) =>
       errors.some(({ from, to }) => Math.min(to, healedAt) - Math.max(from, injectedAt + budgetMs) >= persistentMs),
     );
     if (failing)
       return problem(
         isBalanced ? 'drill.no-health-check' : 'drill.keeps-failing',
         { fault, failed: failing.failed, sent: failing.sent },
-        at,
+        location,
       );
-    const stale = worst(probes.filter(isApi));
-    return stale && problem(isBalanced ? 'drill.stale-connections' : 'drill.over-budget', stale, at);
+    const stale = findWorstOutage(probes.filter(isApi));
+    return stale && problem(isBalanced ? 'drill.stale-connections' : 'drill.over-budget', stale, location);
   };
-  const workloads = probes.filter((probe) => !isApi(probe)).flatMap((probe) => worst([probe]) ?? []);
+  const workloads = probes.filter((probe) => !isApi(probe)).flatMap((probe) => findWorstOutage([probe]) ?? []);
   return [
     ...[apiFinding() ?? []].flat(),
-    ...workloads.map((outage) => problem('drill.over-budget', outage, at)),
-    ...probes.filter(({ sent }) => sent === 0).map(({ probe }) => problem('drill.probe-failed', { probe }, at)),
+    ...workloads.map((outage) => problem('drill.over-budget', outage, location)),
+    ...probes.filter(({ sent }) => sent === 0).map(({ probe }) => problem('drill.probe-failed', { probe }, location)),
   ];
 }
 
 export const hasPassed = (result: FaultResult): boolean => result.recoveredAt !== undefined && findingsOf(result).length === 0;
 
-/** A fault's result in a line: its longest outage, and whether it passed. */
+/** Formats a fault's result as one line: its longest outage, and whether it passed. */
 export function faultLine(result: FaultResult, language: Language): string {
   const [worst] = result.probes.toSorted((a, b) => longestOutage(b) - longestOutage(a));
   const ms = worst ? longestOutage(worst) : 0;

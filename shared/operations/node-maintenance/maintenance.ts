@@ -27,55 +27,55 @@ const cordonQuery = (layout: HostLayout, { hostname }: NamedNode): string[] => [
   `jsonpath={.spec.unschedulable}/${labels.map((label) => `{.metadata.labels.${label}}`).join('')}`,
 ];
 
-const chosen = ({ nodes, away }: FoundCluster, request: MaintenanceRequest): NamedNode[] =>
-  [...nodes, ...away].filter(({ name }) => request.nodes.includes(name));
+const selectNodes = ({ nodes, away: unreachable }: FoundCluster, request: MaintenanceRequest): NamedNode[] =>
+  [...nodes, ...unreachable].filter(({ name }) => request.nodes.includes(name));
 
 /** Cordons, drains or uncordons nodes. Only the API is used, so their hosts may be unreachable. */
 export const maintenance: Planner<MaintenanceRequest> = {
   mayBecome: () => true,
   queries: (cluster, request) => {
-    const [{ first }, nodes] = [cluster, chosen(cluster, request)];
+    const [{ first }, nodes] = [cluster, selectNodes(cluster, request)];
     if (request.action === 'uncordon') return nodes.map((node) => ({ host: first.name, argv: cordonQuery(first.layout, node) }));
     return request.action === 'drain' ? drainQueries(first, nodes) : [];
   },
   plan: (cluster, request, answerTo) => {
-    const nodes = chosen(cluster, request);
+    const nodes = selectNodes(cluster, request);
     const { refused, warnings } =
       request.action === 'drain'
         ? drainCosts(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
-        : { refused: request.action === 'uncordon' ? cordonedByOthers(cluster, nodes, answerTo) : [], warnings: [] };
+        : { refused: request.action === 'uncordon' ? checkForeignCordons(cluster, nodes, answerTo) : [], warnings: [] };
     return {
       refused: [...unknownNodes(cluster, request.nodes), ...refused],
       warnings: [...(request.action === 'drain' ? notReadyNodes(cluster, nodes) : []), ...warnings],
-      steps: stepsOf(cluster, nodes, request),
+      steps: buildSteps(cluster, nodes, request),
       after: (record) => record,
     };
   },
 };
 
-const cordonedByOthers = ({ first }: FoundCluster, nodes: readonly NamedNode[], answerTo: AnswerTo): Problem[] =>
+const checkForeignCordons = ({ first }: FoundCluster, nodes: readonly NamedNode[], answerTo: AnswerTo): Problem[] =>
   nodes
     .filter((node) => answerTo({ host: first.name, argv: cordonQuery(first.layout, node) }).output.trim() === 'true/')
     .map(({ name: host, hostname }) => problem('node.cordoned-by-other', { hostname }, { host }));
 
-function stepsOf(
+function buildSteps(
   { first }: FoundCluster,
   nodes: readonly NamedNode[],
   { action, losePods = false }: MaintenanceRequest,
 ): StepDraft[] {
   const onMaster = { phase: 'maintenance', node: first } as const;
   if (action === 'uncordon')
-    return nodes.map((of) => ({
+    return nodes.map((node) => ({
       ...onMaster,
-      of,
+      of: node,
       kind: kinds.uncordon,
-      resources: labels.map((label) => uncordoned(first.layout, of, label)),
+      resources: labels.map((label) => uncordoned(first.layout, node, label)),
     }));
-  const cordons = nodes.map((of): StepDraft => ({
+  const cordons = nodes.map((node): StepDraft => ({
     ...onMaster,
-    of,
+    of: node,
     kind: kinds.cordon,
-    resources: [cordoned(first.layout, of, cordonLabels.maintenance)],
+    resources: [cordoned(first.layout, node, cordonLabels.maintenance)],
   }));
   if (action === 'cordon') return cordons;
   // all are cordoned first, so that no pod is evicted twice

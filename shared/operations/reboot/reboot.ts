@@ -26,22 +26,22 @@ import { monitoringOf, servicesQuery } from '../planner/monitoring.ts';
 import type { HostQuery } from '../queries.ts';
 import { barqueFiles } from '../../model/layout.ts';
 
-/** What was done to a host for a request: it survives the reboot. */
-const progress = `${barqueFiles.state}/reboot`;
+/** Holds a marker file for each finished action of a request, and survives the reboot. */
+const progressDirectory = `${barqueFiles.state}/reboot`;
 /** Exists from the request of a reboot until the host has booted, because /run is in memory. */
-const pending = `${barqueFiles.run}/reboot-pending`;
-/** An operating system's update over a slow line. */
-const commandSeconds = 3600;
+const pendingMarker = `${barqueFiles.run}/reboot-pending`;
+/** Long enough for an OS update over a slow link. */
+const commandTimeoutSeconds = 3600;
 
-const isChosen = ({ nodes = [] }: RebootRequest, name: string): boolean => nodes.length === 0 || nodes.includes(name);
-const chosen = ({ nodes }: FoundCluster, request: RebootRequest): SiteNode[] =>
-  nodes.filter(({ name }) => isChosen(request, name));
+const isSelected = ({ nodes = [] }: RebootRequest, name: string): boolean => nodes.length === 0 || nodes.includes(name);
+const selectNodes = ({ nodes }: FoundCluster, request: RebootRequest): SiteNode[] =>
+  nodes.filter(({ name }) => isSelected(request, name));
 
-const requestedQuery = ({ name }: SiteNode, { ordered }: RebootRequest): HostQuery => ({
+const requestedQuery = ({ name }: SiteNode, { ordered: requestedAt }: RebootRequest): HostQuery => ({
   host: name,
-  argv: ['test', '-f', `${progress}/${ordered}`],
+  argv: ['test', '-f', `${progressDirectory}/${requestedAt}`],
 });
-const pendingQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['test', '-f', pending] });
+const pendingQuery = ({ name }: SiteNode): HostQuery => ({ host: name, argv: ['test', '-f', pendingMarker] });
 
 /** Reboots nodes one after the other: workers first, so that a bad kernel shows before it reaches a master, and etcd's leader last. */
 export const reboot: Planner<RebootRequest> = {
@@ -51,20 +51,22 @@ export const reboot: Planner<RebootRequest> = {
     servicesQuery(cluster),
     cordonsQuery(cluster.first),
     unreadyPodsQuery(cluster.first),
-    ...chosen(cluster, request).flatMap((node) => [requestedQuery(node, request), pendingQuery(node)]),
-    ...drainQueries(cluster.first, chosen(cluster, request)),
+    ...selectNodes(cluster, request).flatMap((node) => [requestedQuery(node, request), pendingQuery(node)]),
+    ...drainQueries(cluster.first, selectNodes(cluster, request)),
   ],
   plan: (cluster, request, answerTo) => {
     const cordons = answerTo(cordonsQuery(cluster.first));
-    const nodes = chosen(cluster, request);
+    const nodes = selectNodes(cluster, request);
     const requested = nodes.filter((node) => answerTo(requestedQuery(node, request)).status === 0);
-    const done = requested.filter((node) => answerTo(pendingQuery(node)).status === 1);
+    const rebooted = requested.filter((node) => answerTo(pendingQuery(node)).status === 1);
     const drain = drainOf(cluster, request);
     const costs = drain
       ? drainCosts(cluster.first, nodes, answerTo, { ...request, now: cluster.observed.at })
       : { refused: [], warnings: [] };
-    const open = [...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter((node) => !done.includes(node));
-    const inTurn = [...done, ...unfinishedFirst(open, (node) => node, cordons)];
+    const remaining = [...nodes.filter(({ master }) => !master), ...leaderLast(cluster, nodes)].filter(
+      (node) => !rebooted.includes(node),
+    );
+    const nodesInOrder = [...rebooted, ...unfinishedFirst(remaining, (node) => node, cordons)];
     const update = {
       phase: 'maintenance',
       kind: kinds.prepareReboot,
@@ -73,10 +75,12 @@ export const reboot: Planner<RebootRequest> = {
       gated: true,
       ...(drain && { drain }),
     } as const;
-    const turns = rollingUpdate(cluster, inTurn, update, (node) => turnOf(cluster, node, request, done.includes(node)));
-    const clearing = nodes.map((node): StepDraft => ({
-      ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: idsOf(turns.slice(-1)) },
-      resources: [{ kind: 'absent', path: progress }],
+    const nodeSteps = rollingUpdate(cluster, nodesInOrder, update, (node) =>
+      planNodeReboot(cluster, node, request, rebooted.includes(node)),
+    );
+    const markerCleanup = nodes.map((node): StepDraft => ({
+      ...{ phase: 'maintenance', kind: kinds.clearProgress, node, needs: idsOf(nodeSteps.slice(-1)) },
+      resources: [{ kind: 'absent', path: progressDirectory }],
     }));
     const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answerTo);
     const isResumed = requested.length > 0;
@@ -84,7 +88,7 @@ export const reboot: Planner<RebootRequest> = {
     return {
       refused: [
         ...unknownNodes(cluster, request.nodes ?? []),
-        ...unavailable(cluster, request),
+        ...checkReachable(cluster, request),
         ...unknownServices,
         // a resumed run may find no API server; its drains still stop at pods without a controller
         ...(isResumed ? [] : costs.refused),
@@ -95,46 +99,54 @@ export const reboot: Planner<RebootRequest> = {
         ...unready.warnings,
         ...(nodes.some(({ master }) => master) ? apiOutage(cluster) : []),
       ],
-      steps: unready.excusedIn([...turns, ...clearing, ...healthChecksAfter(cluster, clearing)]),
-      cleanup: uncordonAfterFailedDrain(turns),
+      steps: unready.excusedIn([...nodeSteps, ...markerCleanup, ...healthChecksAfter(cluster, markerCleanup)]),
+      cleanup: uncordonAfterFailedDrain(nodeSteps),
       monitoring: { ...monitoring, disturbing: [kinds.prepareReboot.title] },
       after: (record) => record,
     };
   },
 };
 
-/** A master is rebooted only while all others are there. */
-function unavailable({ away, masters }: FoundCluster, request: RebootRequest): Problem[] {
-  const rebootsMaster = masters.some(({ name }) => isChosen(request, name));
-  return away
-    .filter(({ name, master }) => isChosen(request, name) || (master && rebootsMaster))
+/** A master is rebooted only while all other masters are reachable. */
+function checkReachable({ away: unreachable, masters }: FoundCluster, request: RebootRequest): Problem[] {
+  const rebootsMaster = masters.some(({ name }) => isSelected(request, name));
+  return unreachable
+    .filter(({ name, master }) => isSelected(request, name) || (master && rebootsMaster))
     .map(({ name: host }) => problem('node.unavailable', {}, { host }));
 }
 
-function turnOf(cluster: FoundCluster, node: SiteNode, { ordered, command }: RebootRequest, isDone: boolean): NodeTurn {
+function planNodeReboot(
+  cluster: FoundCluster,
+  node: SiteNode,
+  { ordered: requestedAt, command }: RebootRequest,
+  isDone: boolean,
+): NodeTurn {
   const healthChecks = [
     healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240),
     ...(node.master ? [etcdQuorum(cluster, node, 240)] : []),
     nodePodsReady(cluster, node),
   ];
   if (isDone) return { releasesVip: false, healthChecks };
-  const directory: Resource = { kind: 'directory', path: progress, mode: 0o700 };
+  const directory: Resource = { kind: 'directory', path: progressDirectory, mode: 0o700 };
   return {
     releasesVip: true,
     ...(command !== undefined && {
-      before: { kind: kinds.runCommand, resources: [directory, ranOnce(command, `${progress}/${ordered}.ran`)] },
+      before: { kind: kinds.runCommand, resources: [directory, runOnce(command, `${progressDirectory}/${requestedAt}.ran`)] },
     }),
     etcdChanges: [directory],
-    after: { kind: kinds.reboot, resources: [{ kind: 'rebooted', requested: `${progress}/${ordered}`, pending }] },
+    after: {
+      kind: kinds.reboot,
+      resources: [{ kind: 'rebooted', requested: `${progressDirectory}/${requestedAt}`, pending: pendingMarker }],
+    },
     healthChecks,
   };
 }
 
-const ranOnce = (command: string, mark: string): CommandResource => ({
+const runOnce = (command: string, marker: string): CommandResource => ({
   kind: 'command',
   unit: 'before-reboot',
-  argv: ['sh', '-c', '"$@" && touch "$0"', mark, 'sh', '-c', command],
-  done: ['test', '-f', mark],
-  timeoutSeconds: commandSeconds,
+  argv: ['sh', '-c', '"$@" && touch "$0"', marker, 'sh', '-c', command],
+  done: ['test', '-f', marker],
+  timeoutSeconds: commandTimeoutSeconds,
   undo: 'none-needed',
 });

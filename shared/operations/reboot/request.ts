@@ -4,7 +4,7 @@ import { backupName } from '../../cluster/backups/backup.ts';
 import { drainFields } from '../drain-fields.ts';
 import { monitorFields } from '../monitor-fields.ts';
 
-/** Nodes are rebooted as a rolling update. */
+/** Reboots nodes as a rolling update. */
 export const rebootRequest = z.object({
   operation: z.literal('reboot'),
   /** When it was requested. A resumed run leaves out the nodes that were rebooted for the same request. */

@@ -59,7 +59,7 @@ export const leaveOperation = clusterOperation(leaveRequest, {
         gone === 'replaced'
           ? 'The lost node is removed from the cluster. Then the new host is checked, and joins with the same roles, settings and login.'
           : gone === true
-            ? 'Its host is taken for lost: what ran on it is given up, the node is removed from the cluster, and nothing is cleaned on the host.'
+            ? 'Its host is considered lost: its pods are abandoned, the node is removed from the cluster, and nothing is cleaned on the host.'
             : 'The node is drained and removed, and its host is cleaned.',
     },
     zh: {

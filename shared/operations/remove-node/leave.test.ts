@@ -14,7 +14,7 @@ const plan = (results: Record<string, HostQueryResult> = {}, spec = specOf()) =>
     ({ argv }) => argv.flatMap((word) => results[word] ?? [])[0] ?? empty,
   );
 
-test('a removal is planned if the cluster says that nothing is lost', () => {
+test('a removal is allowed if the queries show that no pods or volumes would be lost', () => {
   expect(plan().refused).toEqual([]);
 });
 
@@ -30,7 +30,7 @@ test.each([
 });
 
 test('removing the last worker gives a warning', () => {
-  const warned = (workers: number) => plan({}, specOf({ workers })).warnings;
-  expect(warned(1)).toMatchObject([{ code: 'leave.last-worker' }]);
-  expect(warned(2)).toEqual([]);
+  const warningsFor = (workers: number) => plan({}, specOf({ workers })).warnings;
+  expect(warningsFor(1)).toMatchObject([{ code: 'leave.last-worker' }]);
+  expect(warningsFor(2)).toEqual([]);
 });

@@ -18,51 +18,51 @@ import type { FoundCluster, Planner } from '../operation.ts';
 import type { LeaveRequest } from './request.ts';
 import { lostQuorum, masterSteps, stillBalanced, withoutTime } from './master.ts';
 
-/** How long the pods of one node may take to leave, in seconds. */
+/** The timeout for draining one node, in seconds. */
 const drainSeconds = 300;
 
 /** Removes nodes: moves their pods, cleans their hosts, and updates the other nodes. */
 export const leave: Planner<LeaveRequest> = {
-  // those whose join was cut off may have a place in etcd, and a kubelet that runs
+  // a node whose join was interrupted may already have an etcd member and a running kubelet
   alsoOn: ({ nodes }) => nodes,
   nodesMayBeGone: true,
   needsEndpointHosts: true,
-  queries: (cluster, request) => [...drainQueries(cluster.first, leavingOf(cluster, request)), unreadyPodsQuery(cluster.first)],
+  queries: (cluster, request) => [...drainQueries(cluster.first, selectNodes(cluster, request)), unreadyPodsQuery(cluster.first)],
   plan: (cluster, request, answerTo) => {
-    const nodes = leavingOf(cluster, request);
+    const nodes = selectNodes(cluster, request);
     const masters = nodes.filter(({ master }) => master);
-    const staying = stayingSite(withoutEmptied(cluster), ({ name }) => !request.nodes.includes(name));
+    const remaining = stayingSite(withoutEmptied(cluster), ({ name }) => !request.nodes.includes(name));
     const gone = isGone(request)
       ? [...new Set([...(cluster.gone ?? []), ...masters.map((node) => node.nodeAddress)])]
       : cluster.gone;
-    const site = staying && { ...staying, gone };
+    const site = remaining && { ...remaining, gone };
     const options = { losePods: request.losePods, isOff: isGone(request), seconds: drainSeconds, now: cluster.observed.at };
     const costs = drainCosts(cluster.first, nodes, answerTo, options);
     const unready = unreadyPods(cluster, answerTo, false);
     const refused = [
-      ...unfit(cluster, request),
+      ...checkRemovable(cluster, request),
       ...(masters.length > 0 ? lostQuorum(cluster, request) : []),
       ...costs.refused,
-      // who replaces a lost master has no choice: the nodes keep their clocks until the time's source is changed
+      // not checked for a lost master, which must go anyway: the nodes' clocks run free until the time source is changed
       ...(masters.length > 0 && site && !isGone(request) ? withoutTime(site) : []),
     ];
     return {
       refused,
       warnings: [
         ...costs.warnings,
-        // of a lost host both go without saying
+        // both are expected of a lost host
         ...(isGone(request) ? [] : [...notReadyNodes(cluster, nodes), ...unready.warnings]),
-        ...(takesLastWorker(cluster, request) ? [problem('leave.last-worker', {})] : []),
+        ...(removesLastWorker(cluster, request) ? [problem('leave.last-worker', {})] : []),
         ...masters.flatMap((node) => stillBalanced(cluster, node)),
         ...(isGone(request) ? nodes.map(({ name }) => problem('leave.comes-back', {}, { host: name })) : []),
       ],
-      steps: site === undefined || refused.length > 0 ? [] : unready.excusedIn(stepsOf(cluster, site, request, nodes)),
+      steps: site === undefined || refused.length > 0 ? [] : unready.excusedIn(buildSteps(cluster, site, request, nodes)),
       ...(request.gone === 'replaced' && { replaced: request.nodes }),
       after: (record) => {
-        const left = { ...without(record, request.nodes), ...(gone && { gone: [...gone] }) };
+        const updated = { ...without(record, request.nodes), ...(gone && { gone: [...gone] }) };
         return site
-          ? { ...left, left: [...new Set([...(left.left ?? []), ...missedByUnreachable(site, masters.length > 0)])] }
-          : left;
+          ? { ...updated, left: [...new Set([...(updated.left ?? []), ...missedByUnreachable(site, masters.length > 0)])] }
+          : updated;
       },
     };
   },
@@ -70,29 +70,32 @@ export const leave: Planner<LeaveRequest> = {
 
 const isGone = ({ gone = false }: LeaveRequest): boolean => gone !== false;
 
-function takesLastWorker({ nodes, away }: FoundCluster, { nodes: names, gone }: LeaveRequest): boolean {
-  const workers = [...nodes, ...away].filter(({ worker }) => worker);
+function removesLastWorker({ nodes, away: unreachable }: FoundCluster, { nodes: names, gone }: LeaveRequest): boolean {
+  const workers = [...nodes, ...unreachable].filter(({ worker }) => worker);
   return gone !== 'replaced' && workers.length > 0 && workers.every(({ name }) => names.includes(name));
 }
 
-const leavingOf = ({ nodes, away }: FoundCluster, request: LeaveRequest): NamedNode[] =>
-  [...nodes, ...away].filter(({ name }) => request.nodes.includes(name));
+const selectNodes = ({ nodes, away: unreachable }: FoundCluster, request: LeaveRequest): NamedNode[] =>
+  [...nodes, ...unreachable].filter(({ name }) => request.nodes.includes(name));
 
-/** Why these nodes may not leave so. */
-function unfit(cluster: FoundCluster, request: LeaveRequest): Problem[] {
-  const { away, record } = cluster;
+/** Returns the reasons why the nodes cannot be removed as requested. */
+function checkRemovable(cluster: FoundCluster, request: LeaveRequest): Problem[] {
+  const { away: unreachable, record } = cluster;
   const known = record.nodes.map(({ name }) => name);
   return request.nodes.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
-    // its join was cut off, and its row, which says how to reach it, is gone
-    if (leavingOf(cluster, { ...request, nodes: [node] }).length === 0) return [problem('cluster.row-removed', { node })];
-    if (isGone(request)) return stillThere(cluster, node);
-    return away.some(({ name }) => name === node) ? [problem('leave.unreached', {}, { host: node })] : [];
+    // its join was interrupted, and its spec entry, which has the SSH settings, was deleted
+    if (selectNodes(cluster, { ...request, nodes: [node] }).length === 0) return [problem('cluster.row-removed', { node })];
+    if (isGone(request)) return checkHostGone(cluster, node);
+    return unreachable.some(({ name }) => name === node) ? [problem('leave.unreached', {}, { host: node })] : [];
   });
 }
 
-/** Why a host is not gone. One that answers and has no trace of the cluster is: another machine, or a system that was installed anew. */
-function stillThere({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
+/**
+ * Refuses `gone` for a host that is still alive. A reachable host without traces of the cluster counts as gone: it is another
+ * machine, or was reinstalled.
+ */
+function checkHostGone({ record, observed: { hosts } }: FoundCluster, node: string): Problem[] {
   const host = { host: node };
   if (hosts.some((view) => view.host === node && view.signs.length > 0)) return [problem('leave.answers', {}, host)];
   const { hostname } = identityOf(record, node) ?? {};
@@ -102,68 +105,68 @@ function stillThere({ record, observed: { hosts } }: FoundCluster, node: string)
   return isReady ? [problem('leave.still-ready', {}, host)] : [];
 }
 
-function stepsOf(cluster: FoundCluster, site: Site, request: LeaveRequest, nodes: readonly NamedNode[]): StepDraft[] {
-  let before: readonly StepId[] = [];
-  const on = { phase: 'leave', node: site.first } as const;
+function buildSteps(cluster: FoundCluster, site: Site, request: LeaveRequest, nodes: readonly NamedNode[]): StepDraft[] {
+  let previousMasterIds: readonly StepId[] = [];
+  const onFirstMaster = { phase: 'leave', node: site.first } as const;
   const drains = isGone(request)
-    ? nodes.map((of): StepDraft[] => [
+    ? nodes.map((target): StepDraft[] => [
         {
-          ...on,
-          of,
+          ...onFirstMaster,
+          of: target,
           kind: leaving.drain,
-          resources: [{ kind: 'drained', node: of.hostname, timeoutSeconds: drainSeconds, losesPods: true, isOff: true }],
+          resources: [{ kind: 'drained', node: target.hostname, timeoutSeconds: drainSeconds, losesPods: true, isOff: true }],
         },
       ])
-    : drainsInTurn(on, nodes, { losesPods: request.losePods === true, timeoutSeconds: drainSeconds }, []);
-  const steps = nodes.flatMap((of, at): StepDraft[] => {
-    const host = isGone(request) ? undefined : cluster.nodes.find(({ name }) => name === of.name);
-    const drain = drains[at] ?? [];
-    const emptied = idsOf(drain.slice(-1));
-    // masters leave one after the other, because each takes a vote with it
-    const master = of.master ? masterSteps(cluster, site, of, host, [...emptied, ...before]) : [];
-    const ready = of.master ? [stepId(leaving.leaveEtcd, of)] : emptied;
-    const cleaned = host === undefined ? [] : cleaning(cluster, host, ready);
-    // only after its kubelet has ended, because a running one would register it again
-    const removed = removal(site, of, cleaned.length === 0 ? ready : [stepId(leaving.clean, of)]);
-    if (of.master) before = [stepId(leaving.removeNode, of)];
-    return [...drain, ...master, ...cleaned, removed];
+    : drainsInTurn(onFirstMaster, nodes, { losesPods: request.losePods === true, timeoutSeconds: drainSeconds }, []);
+  const steps = nodes.flatMap((target, index): StepDraft[] => {
+    const host = isGone(request) ? undefined : cluster.nodes.find(({ name }) => name === target.name);
+    const drain = drains[index] ?? [];
+    const drainIds = idsOf(drain.slice(-1));
+    // masters are removed one at a time, because each removal changes the etcd quorum
+    const master = target.master ? masterSteps(cluster, site, target, host, [...drainIds, ...previousMasterIds]) : [];
+    const prerequisites = target.master ? [stepId(leaving.leaveEtcd, target)] : drainIds;
+    const hostCleanup = host === undefined ? [] : cleaning(cluster, host, prerequisites);
+    // only after its kubelet has stopped, because a running kubelet would register the Node again
+    const nodeDeletion = deleteNodeStep(site, target, hostCleanup.length === 0 ? prerequisites : [stepId(leaving.clean, target)]);
+    if (target.master) previousMasterIds = [stepId(leaving.removeNode, target)];
+    return [...drain, ...master, ...hostCleanup, nodeDeletion];
   });
-  const mastersLeft = nodes.some(({ master }) => master);
+  const removesMasters = nodes.some(({ master }) => master);
   return [
     ...steps,
     ...following(
       site,
-      mastersLeft,
+      removesMasters,
       nodes.map((node) => stepId(leaving.removeNode, node)),
     ),
   ];
 }
 
-const removal = ({ first, spec }: Site, of: NamedNode, needs: readonly StepId[]): StepDraft => ({
+const deleteNodeStep = ({ first, spec }: Site, target: NamedNode, needs: readonly StepId[]): StepDraft => ({
   phase: 'leave',
   kind: leaving.removeNode,
   node: first,
-  of,
+  of: target,
   needs,
   risk: 'irreversible',
   resources: [
-    nodeRemoved(first.layout, of.hostname, `remove-${of.name}`),
-    ...['kube-system', ...networkOf(spec.network.plugin).namespaces].map((namespace, at) =>
-      podsRemoved(first.layout, of.hostname, namespace, `remove-pods-${at}-${of.name}`),
+    nodeRemoved(first.layout, target.hostname, `remove-${target.name}`),
+    ...['kube-system', ...networkOf(spec.network.plugin).namespaces].map((namespace, index) =>
+      podsRemoved(first.layout, target.hostname, namespace, `remove-pods-${index}-${target.name}`),
     ),
   ],
 });
 
 /** The record of the cluster without these nodes. */
 export function without(record: ClusterRecord, names: readonly string[]): ClusterRecord {
-  const isThere = ({ name }: { readonly name: string }) => !names.includes(name);
-  const nodes = record.nodes.filter(isThere);
+  const remains = ({ name }: { readonly name: string }) => !names.includes(name);
+  const nodes = record.nodes.filter(remains);
   const founder = nodes.find(({ name }) => name === record.founder) ?? nodes.find(({ master }) => master);
   return {
     ...record,
     founder: founder?.name ?? record.founder,
     nodes,
-    spec: { ...record.spec, nodes: record.spec.nodes.filter(isThere) },
+    spec: { ...record.spec, nodes: record.spec.nodes.filter(remains) },
     left: (record.left ?? []).filter((step) => !names.some((name) => step.endsWith(`/${name}`))),
   };
 }

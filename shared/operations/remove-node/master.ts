@@ -15,69 +15,69 @@ import type { FoundCluster } from '../operation.ts';
 import type { LeaveRequest } from './request.ts';
 import { layout } from '../../model/layout.ts';
 
-/** Refuses a removal after which too few masters would remain for a majority. */
+/** Refuses a removal that would leave too few working etcd members for a quorum. */
 export function lostQuorum({ record, observed }: FoundCluster, { nodes }: LeaveRequest): Problem[] {
-  const memberOf = (name: string) => observed.hosts.find(({ host }) => host === name)?.etcd;
-  const listed = observed.hosts.find(({ etcd }) => isServing(etcd) && etcd?.members)?.etcd?.members;
-  // a restore leaves lost masters out of etcd, and one that is still to join has no vote
+  const findEtcdView = (name: string) => observed.hosts.find(({ host }) => host === name)?.etcd;
+  const members = observed.hosts.find(({ etcd }) => isServing(etcd) && etcd?.members)?.etcd?.members;
+  // a restore leaves lost masters out of etcd, and a master that has not joined yet does not vote
   const masters = record.nodes.filter(
     ({ master, joined, name, nodeAddress }) =>
       master &&
-      (listed?.some(({ peerAddresses, learner }) => !learner && peerAddresses.includes(nodeAddress)) ??
-        (joined || memberOf(name) !== undefined)),
+      (members?.some(({ peerAddresses, learner }) => !learner && peerAddresses.includes(nodeAddress)) ??
+        (joined || findEtcdView(name) !== undefined)),
   );
-  const staying = masters.filter(({ name }) => !nodes.includes(name));
-  const left = staying.filter(({ name }) => isServing(memberOf(name))).length;
-  return left > staying.length / 2 ? [] : [problem('leave.quorum', { masters: masters.length, left })];
+  const remaining = masters.filter(({ name }) => !nodes.includes(name));
+  const healthy = remaining.filter(({ name }) => isServing(findEtcdView(name))).length;
+  return healthy > remaining.length / 2 ? [] : [problem('leave.quorum', { masters: masters.length, left: healthy })];
 }
 
-/** Another master gives the nodes their time then, and has to have the program for it. */
+/** Another master becomes the nodes' time source, so it must have chronyd. */
 export const withoutTime = ({ spec: { time }, first }: Site): Problem[] =>
   time.source === 'first-master' && !first.facts.present.includes(chronyd)
     ? [problem('check.time-program', { program: chronyd, source: time.source }, { host: first.name })]
     : [];
 
-/** An external load balancer still sends requests to a master that has left. */
+/** Warns that an external load balancer still sends requests to the removed master. */
 export function stillBalanced({ spec }: FoundCluster, { name, nodeAddress }: NamedNode): Problem[] {
   const { balancer } = endpointOf(spec.endpoint);
   return balancer === undefined ? [] : [problem('leave.balanced', { balancer, address: nodeAddress }, { host: name })];
 }
 
 /**
- * Before a master's host is cleaned: others have the endpoint's address and the lead of etcd, and its member has no vote any more.
- * @param host undefined where it is gone
+ * Plans the steps before a master's host is cleaned: it releases the VIP and the etcd leadership, and its etcd member is removed.
+ * @param host undefined if the host is gone
  */
 export function masterSteps(
   cluster: FoundCluster,
   site: Site,
-  of: NamedNode,
+  target: NamedNode,
   host: SiteNode | undefined,
   needs: readonly StepId[],
 ): StepDraft[] {
   const pki = etcdClientPkiOf(site.spec, layout);
-  const step = { phase: 'leave', of } as const;
-  const { aside } = endpointOf(site.spec.endpoint);
+  const step = { phase: 'leave', of: target } as const;
+  const { aside: vipRelease } = endpointOf(site.spec.endpoint);
   // after an interrupted run, a cleaned master has no leadership to give away
-  const leads = cluster.observed.hosts.some(({ host: name, etcd }) => name === of.name && etcd !== undefined);
-  const asides: StepDraft[] =
-    host === undefined || !leads
+  const hasEtcdMember = cluster.observed.hosts.some(({ host: name, etcd }) => name === target.name && etcd !== undefined);
+  const releaseSteps: StepDraft[] =
+    host === undefined || !hasEtcdMember
       ? []
       : [
           {
             ...{ ...step, kind: leaving.releaseVip, node: host, needs },
             resources: [
               healthCheck({ name: 'api-servers-ready', servers: site.masters.map((one) => api(site, one)) }, 120),
-              ...(aside ? [healthCheck(aside.proof, 60)] : []),
+              ...(vipRelease ? [healthCheck(vipRelease.proof, 60)] : []),
               healthCheck({ name: 'follows', pki }, 60),
             ],
           },
         ];
   return [
-    ...asides,
+    ...releaseSteps,
     {
       ...{ ...step, kind: leaving.leaveEtcd, node: site.first, risk: 'irreversible' as const },
-      needs: asides.length > 0 ? [stepId(leaving.releaseVip, of)] : needs,
-      resources: [{ kind: 'etcd-member', member: memberName(of), wanted: 'absent', pki, timeoutSeconds: 120 }],
+      needs: releaseSteps.length > 0 ? [stepId(leaving.releaseVip, target)] : needs,
+      resources: [{ kind: 'etcd-member', member: memberName(target), wanted: 'absent', pki, timeoutSeconds: 120 }],
     },
   ];
 }

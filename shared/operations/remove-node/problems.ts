@@ -63,7 +63,7 @@ export const removeNodeProblems = {
   'leave.answers': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The host is not gone: it answers, and has its part of the cluster',
+      what: "The host is not gone: it answers, and has the cluster's files",
       found: 'a connection, and files of the cluster',
       expected: 'a host that is lost for good, or a newly installed one',
       remedies: [
@@ -90,7 +90,7 @@ export const removeNodeProblems = {
   'leave.still-ready': kind<Record<string, never>>({
     retry: true,
     en: () => ({
-      what: 'The node still works for Kubernetes, so its host is not gone',
+      what: 'The node is still Ready in Kubernetes, so its host is not gone',
       found: 'Ready',
       expected: 'not Ready, a minute after the host was switched off',
       remedies: ['Switch the old host off, wait a minute, and try again'],
@@ -105,7 +105,7 @@ export const removeNodeProblems = {
   'leave.comes-back': kind<Record<string, never>>({
     retry: false,
     en: () => ({
-      what: 'The host will not be cleaned. If it ever starts again, its programs will try to join the cluster',
+      what: 'The host will not be cleaned. If it ever starts again, its services will try to join the cluster',
       found: 'a host that cannot be reached',
       expected: 'a host that stays off',
       remedies: [
@@ -189,7 +189,7 @@ export const removeNodeProblems = {
       what: 'Your load balancer may still send requests to this master',
       found: `${p.balancer} leads to ${p.address}`,
       expected: 'only remaining masters',
-      remedies: [`Take ${p.address} from the load balancer before you start`],
+      remedies: [`Remove ${p.address} from the load balancer before you start`],
     }),
     zh: (p) => ({
       what: '您的负载均衡可能仍会把请求转发到这台 master',

@@ -9,8 +9,8 @@ export const leaveRequest = z.object({
   /** The spec's names of the nodes. */
   nodes: z.array(hostname).min(1).max(limits.nodes),
   /**
-   * Their hosts are off and never come back, or were installed anew: nothing is asked of them, and nothing is cleaned there. `replaced`: other
-   * hosts take their places, so their rows stay in the spec.
+   * The hosts are permanently off, or were reinstalled: they are neither queried nor cleaned. `replaced`: other hosts replace
+   * them, so the nodes stay in the spec.
    */
   gone: z.union([z.boolean(), z.literal('replaced')]).optional(),
   /** The apply that follows a replacement. Its new hosts are checked before anything is removed. */
@@ -23,9 +23,9 @@ export const leaveRequest = z.object({
       spec: z.string().optional(),
     })
     .optional(),
-  /** Pods may be lost that no controller makes anew. */
+  /** Pods without a controller may be lost. */
   losePods: z.boolean().optional(),
-  /** It begins without a fresh backup. */
+  /** Skips the initial backup. */
   skipBackup: z.boolean().optional(),
 });
 export type LeaveRequest = z.infer<typeof leaveRequest>;

@@ -8,16 +8,16 @@ const spec = specOf();
 const record = recordFor(spec);
 const renamed = { ...spec, nodes: spec.nodes.map((row) => (row.name === 'm3' ? { ...row, name: 'm4' } : row)) };
 
-test('a replacement goes on with those that are still members, whatever the new hosts are called', () => {
+test('a resumed replacement removes only nodes that are still members, whatever the new hosts are named', () => {
   expect(stillToLeave(['m1', 'm3'], spec, record, [])).toEqual(['m1', 'm3']);
   expect(stillToLeave(['m1', 'm3'], spec, without(record, ['m3']), [])).toEqual(['m1']);
   expect(stillToLeave(['m3'], renamed, without(record, ['m3']), ['m3'])).toEqual([]);
 });
 
-test('an unknown name is left to be refused if no host waits to join', () => {
+test('keeps an unknown name, so that it is refused later, if no node is waiting to join', () => {
   expect(stillToLeave(['m9'], spec, record, [])).toEqual(['m9']);
 });
 
-test('a mistyped name is left to be refused although another row waits to join', () => {
+test('keeps a mistyped name, so that it is refused later, even if another node is waiting to join', () => {
   expect(stillToLeave(['mastr-2'], spec, without(record, ['w1']), ['m3'])).toEqual(['mastr-2']);
 });

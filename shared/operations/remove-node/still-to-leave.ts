@@ -2,9 +2,10 @@ import { type ClusterRecord, identityOf } from '../../cluster/record.ts';
 import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 
 /**
- * The lost nodes of a replacement that have not left yet. One has left if it is no member while a row of the spec waits to join: its own, or
- * one with another name. A name that was never heard of stays in the list, to be refused.
- * @param removed the nodes that earlier runs were to remove
+ * Returns the lost nodes of a replacement that have not been removed yet. A node counts as removed if it is not a member while a
+ * node of the spec, under the same or another name, is waiting to join. An unknown name stays in the list, so that it is refused
+ * later.
+ * @param removed the nodes that earlier runs were requested to remove
  */
 export function stillToLeave(
   lost: readonly string[],
@@ -13,7 +14,7 @@ export function stillToLeave(
   removed: readonly string[],
 ): string[] {
   const isMember = (name: string) => record === undefined || identityOf(record, name)?.joined === true;
-  const isAwaited = nodes.some(({ name }) => !isMember(name));
+  const hasPendingJoin = nodes.some(({ name }) => !isMember(name));
   const isKnown = (name: string) => removed.includes(name) || nodes.some((row) => row.name === name);
-  return lost.filter((name) => isMember(name) || !isAwaited || !isKnown(name));
+  return lost.filter((name) => isMember(name) || !hasPendingJoin || !isKnown(name));
 }

@@ -8,14 +8,14 @@ import { controlPlanePods, kubeletResources, registryResources } from './resourc
 import { apiServerReady, etcdPod, etcdQuorum, etcdServesNew, of, type RenewalSite, staticPods } from '../planner/restart.ts';
 import { filesOf } from '../planner/leaf-files.ts';
 
-/** The longest time in seconds that the kubelet waits before it starts a container again that has failed (its MaxContainerBackOff). */
-const longestBackOff = 300;
+/** The kubelet's maximum delay before it restarts a failed container, in seconds (MaxContainerBackOff). */
+const maxBackOffSeconds = 300;
 
 /**
- * The steps for one master if the cluster refuses all credentials because its certificates have expired. No master can wait until
- * the others are ready, since etcd members with expired certificates do not talk to each other. So all masters get their files
- * first and restart in parallel; nothing is in service that could be interrupted. The kubelet comes before the static pods: with
- * an expired certificate it does not even start them (kubelet, "unable to load bootstrap kubeconfig").
+ * Plans one master's renewal when the certificates have expired and the cluster rejects all credentials. A rolling update is
+ * impossible, because etcd members with expired certificates do not talk to each other. So all masters receive their files and
+ * restart in parallel; nothing is in service that could be interrupted. The kubelet comes before the static pods: with an expired
+ * certificate it does not start them ("unable to load bootstrap kubeconfig").
  */
 export function allAtOnceStep(site: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): StepDraft {
   const { spec } = site;
@@ -30,13 +30,13 @@ export function allAtOnceStep(site: RenewalSite, node: SiteNode, leaves: readonl
     node,
     resources: [
       ...of(leaves, node, ...groups).flatMap(filesOf),
-      // an API server that starts without etcd ends again, and the kubelet lets it wait longer each time
+      // an API server that starts without etcd exits, and the kubelet's back-off grows each time
       ...(hasEtcd && !isStacked ? [etcdService(site, node), ...etcdReady] : []),
       ...kubeletResources(site, node, leaves),
       ...(pods.length > 0 ? [staticPods(node, pods)] : []),
       ...registryResources(site, node, leaves),
       ...(hasEtcd && isStacked ? etcdReady : []),
-      ...apiServerReady(site, node, leaves, longestBackOff + 120),
+      ...apiServerReady(site, node, leaves, maxBackOffSeconds + 120),
       ...(endpointOf(spec.endpoint).aside?.back ?? []),
     ],
   };

@@ -11,7 +11,7 @@ import { isServing, of, type RenewalSite, withEtcdRestart } from '../planner/res
 import { allAtOnceStep } from './all-at-once.ts';
 import { renewalStrategies } from '../../cluster/certificates/leaf-groups.ts';
 
-/** What to renew. The certificates are made before the renewal starts. */
+/** What to renew. The certificates are issued before the run starts. */
 export interface Renewal {
   readonly groups: readonly LeafGroup[];
   /** The nodes, by their names in the spec. */
@@ -21,35 +21,38 @@ export interface Renewal {
 export type RenewalStrategy = (typeof renewalStrategies)[number];
 
 /**
- * The leaf certificates that a renewal replaces. One that is on several nodes (the API servers' client certificate for an
- * external etcd) is renewed only with all of them, and the operator's own only with all nodes.
+ * Selects the leaf certificates that a renewal replaces. A certificate shared by several nodes (the API servers' client
+ * certificate for external etcd) is renewed only if all of them are selected, and the operator's own only if all nodes are.
  */
 export function renewedLeaves({ spec, nodes }: LeafCluster, renewal: Renewal): Leaf[] {
   const leaves = leavesOf({ spec, nodes }).filter((leaf) => renewal.groups.includes(leaf.group));
-  const hostsOf = (leaf: Leaf) =>
-    leaves.flatMap(({ names, on }) => (names.certificate === leaf.names.certificate && on ? [on.host] : []));
-  const allNodes = nodes.every((node) => renewal.nodes.includes(node.name));
+  const hostsSharing = (leaf: Leaf) =>
+    leaves.flatMap(({ names, on: location }) =>
+      names.certificate === leaf.names.certificate && location ? [location.host] : [],
+    );
+  const selectsAllNodes = nodes.every((node) => renewal.nodes.includes(node.name));
   return leaves.filter((leaf) =>
-    leaf.on === undefined ? allNodes : hostsOf(leaf).every((host) => renewal.nodes.includes(host)),
+    leaf.on === undefined ? selectsAllNodes : hostsSharing(leaf).every((host) => renewal.nodes.includes(host)),
   );
 }
 
 /**
- * The plan of a renewal. It uses the same kinds of steps and resources as a deployment: one master after the other is taken out
- * of service, gets its new certificates, restarts the programs that use them, is tested, and returns to service. Then the
- * kubelets follow. With `together` all masters are changed at once. Pure: an interrupted renewal continues by making the same
- * plan again and comparing it with the hosts.
+ * Plans a renewal as a rolling update: each master in turn is taken out of service, receives its new certificates, restarts the
+ * components that use them, passes its health checks, and returns to service. The kubelets follow. With `together`, all masters
+ * are updated at once. Pure: an interrupted renewal is resumed by planning again and diffing against the hosts.
  */
-export function planRenewal(site: RenewalSite, renewal: Renewal, manner: RenewalStrategy = 'in-turns'): Plan {
+export function planRenewal(site: RenewalSite, renewal: Renewal, strategy: RenewalStrategy = 'in-turns'): Plan {
   const { spec, nodes, masters, first } = site;
   const leaves = renewedLeaves(site, renewal);
-  const turn = masters.filter((node) => renewal.nodes.includes(node.name) && controlPlaneLeaves(leaves, node).length > 0);
+  const affectedMasters = masters.filter(
+    (node) => renewal.nodes.includes(node.name) && controlPlaneLeaves(leaves, node).length > 0,
+  );
   const controlPlane =
-    manner === 'together'
-      ? turn.map((node) => allAtOnceStep(site, node, leaves))
+    strategy === 'together'
+      ? affectedMasters.map((node) => allAtOnceStep(site, node, leaves))
       : rollingUpdate(
           site,
-          turn,
+          affectedMasters,
           { phase: 'certificates', kind: renewalKinds.renew, back: renewalKinds.takePart, needs: [] },
           (node) => ({
             // kubeconfigs alone do not affect the endpoint
@@ -60,17 +63,17 @@ export function planRenewal(site: RenewalSite, renewal: Renewal, manner: Renewal
             ]),
           }),
         );
-  const last = turn.at(-1);
-  const after =
-    manner === 'together'
+  const last = affectedMasters.at(-1);
+  const controlPlaneIds =
+    strategy === 'together'
       ? controlPlane.map(({ node }) => stepId(renewalKinds.renew, node))
       : last
         ? [stepId(renewalKinds.takePart, last)]
         : [];
   const hasKubelet = (node: SiteNode) => leaves.some((leaf) => leaf.group === 'kubelet' && leaf.on?.host === node.name);
   const kubelets = nodes
-    .filter((node) => hasKubelet(node) && !(manner === 'together' && turn.includes(node)))
-    .map((node) => kubeletStep(site, node, leaves, after));
+    .filter((node) => hasKubelet(node) && !(strategy === 'together' && affectedMasters.includes(node)))
+    .map((node) => kubeletStep(site, node, leaves, controlPlaneIds));
   const steps = [...controlPlane, ...kubelets];
   const drafts = steps.length === 0 ? [] : [...steps, ...healthChecksAfter(site, steps)];
   return {

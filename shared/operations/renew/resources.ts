@@ -17,16 +17,20 @@ export const controlPlaneLeaves = (leaves: readonly Leaf[], node: SiteNode) =>
 /** The components that serve with the API server's certificates or use the kubeconfigs. */
 export function controlPlanePods({ spec }: RenewalSite, node: SiteNode, leaves: readonly Leaf[]): Pod[] {
   const { kubernetesPki, controllerManagerConf, schedulerConf } = node.layout;
-  const kubeconfigs = of(leaves, node, 'kubeconfigs').length > 0;
+  const renewsKubeconfigs = of(leaves, node, 'kubeconfigs').length > 0;
   const pair = (path: string) => [`${path}.crt`, `${path}.key`];
   const { client } = etcdFilesOn(spec, node.layout);
   const etcdClient =
     spec.etcd.topology === 'external' ? [client.certificate, client.key] : pair(`${kubernetesPki}/apiserver-etcd-client`);
-  const read = ['apiserver', 'apiserver-kubelet-client', 'front-proxy-client'].map((name) => `${kubernetesPki}/${name}`);
+  const apiServerKeyPairs = ['apiserver', 'apiserver-kubelet-client', 'front-proxy-client'].map(
+    (name) => `${kubernetesPki}/${name}`,
+  );
   return [
     // it reloads most certificates itself, but not for open connections and not for its requests to itself
-    ...(isServing(leaves, node) ? [{ component: 'kube-apiserver', watch: [...read.flatMap(pair), ...etcdClient] }] : []),
-    ...(kubeconfigs
+    ...(isServing(leaves, node)
+      ? [{ component: 'kube-apiserver', watch: [...apiServerKeyPairs.flatMap(pair), ...etcdClient] }]
+      : []),
+    ...(renewsKubeconfigs
       ? [
           { component: 'kube-controller-manager', watch: [controllerManagerConf] },
           { component: 'kube-scheduler', watch: [schedulerConf] },
@@ -65,12 +69,12 @@ export function kubeletResources({ spec }: RenewalSite, node: SiteNode, leaves: 
       watch: files.map((file) => file.path),
       ...(serves && { serves }),
     },
-    ...(servesKept(spec) ? [healthCheck(kubeletServes(node.layout, node.nodeAddress), 60)] : []),
+    ...(servesDefaultCertificate(spec) ? [healthCheck(kubeletServes(node.layout, node.nodeAddress), 60)] : []),
   ];
 }
 
-/** Whether the kubelets serve the certificate that is in their directory: the site's own settings may give them another one. */
-const servesKept = ({ merge: { kubeadm } }: RenewalSite['spec']): boolean =>
+/** Whether the kubelets serve the certificate in their own directory. The spec's kubelet settings may select another one. */
+const servesDefaultCertificate = ({ merge: { kubeadm } }: RenewalSite['spec']): boolean =>
   kubeadm.kubelet['serverTLSBootstrap'] !== true && kubeadm.kubelet['tlsCertFile'] === undefined;
 
 export function kubeletStep(site: RenewalSite, node: SiteNode, leaves: readonly Leaf[], needs: readonly StepId[]): StepDraft {

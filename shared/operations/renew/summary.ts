@@ -9,7 +9,7 @@ interface RenewalOutline {
   /** When an interrupted renewal that is now resumed was started. */
   readonly begun: string | undefined;
   readonly manner: RenewalStrategy;
-  /** Why some workers are left out: they were not reached. */
+  /** One problem for each worker that is skipped because it is unreachable. */
   readonly unreached: readonly Problem[];
 }
 
@@ -17,7 +17,7 @@ interface Texts {
   readonly what: (count: number, hosts: number) => string;
   readonly leaf: (where: string, subject: string, names: string) => string;
   readonly here: string;
-  readonly goesOn: (begun: string) => string;
+  readonly goesOn: (startedAt: string) => string;
   readonly leftOut: (host: string) => string;
   readonly how: Readonly<Record<RenewalStrategy, string>>;
   readonly nothing: string;
@@ -28,7 +28,7 @@ const texts: Readonly<Record<Language, Texts>> = {
     what: (count, hosts) => `${count} new certificates on ${hosts} nodes, signed by the cluster's own CAs:`,
     leaf: (where, subject, names) => `  ${where}: ${subject}${names === '' ? '' : `, for ${names}`}`,
     here: 'this workspace',
-    goesOn: (begun) => `Continuing the renewal of ${begun}, whose certificates already exist.`,
+    goesOn: (startedAt) => `Continuing the renewal of ${startedAt}, whose certificates already exist.`,
     leftOut: (host) => `  ${host} was not reached and is skipped. When it is back, run: barque certs renew --node ${host}`,
     how: {
       'in-turns': 'One master after the other is taken out of service, restarts with the new certificates, and returns.',
@@ -41,7 +41,7 @@ const texts: Readonly<Record<Language, Texts>> = {
     what: (count, hosts) => `将更换 ${hosts} 个节点上的 ${count} 个证书，由集群现有的 CA 签发：`,
     leaf: (where, subject, names) => `  ${where}：${subject}${names === '' ? '' : `，用于 ${names}`}`,
     here: '本工作区',
-    goesOn: (begun) => `继续 ${begun} 开始的续期：新证书已经生成。`,
+    goesOn: (startedAt) => `继续 ${startedAt} 开始的续期：新证书已经生成。`,
     leftOut: (host) => `  ${host} 不可达，本次跳过。恢复后请执行：barque certs renew --node ${host}`,
     how: {
       'in-turns': '逐台 master 进行：先让出虚拟 IP 和 etcd 的 leader 身份，用新证书启动后再重新加入。',
@@ -52,21 +52,24 @@ const texts: Readonly<Record<Language, Texts>> = {
 };
 
 /** Lists the certificates that will be signed, with every name in them. */
-export function renewalSummary({ leaves, begun, manner, unreached }: RenewalOutline, language: Language): string[] {
-  const say = texts[language];
-  if (leaves.length === 0) return [say.nothing];
+export function renewalSummary(
+  { leaves, begun: startedAt, manner: strategy, unreached: unreachable }: RenewalOutline,
+  language: Language,
+): string[] {
+  const messages = texts[language];
+  if (leaves.length === 0) return [messages.nothing];
   const hosts = new Set(leaves.flatMap((leaf) => (leaf.on === undefined ? [] : [leaf.on.host])));
-  const lines = leaves.map(({ on, identity: { commonName, organizations, sans } }) => {
-    const path = on === undefined ? '' : ` ${on.lies.as === 'pair' ? on.lies.certificate : on.lies.path}`;
+  const lines = leaves.map(({ on: location, identity: { commonName, organizations, sans } }) => {
+    const path = location === undefined ? '' : ` ${location.lies.as === 'pair' ? location.lies.certificate : location.lies.path}`;
     const subject = [...organizations.map((group) => `O=${group}`), `CN=${commonName}`].join(', ');
-    return say.leaf(`${on?.host ?? say.here}${path}`, subject, [...sans.dns, ...sans.ip].join(' '));
+    return messages.leaf(`${location?.host ?? messages.here}${path}`, subject, [...sans.dns, ...sans.ip].join(' '));
   });
-  const left = unreached.flatMap(({ host }) => (host === undefined ? [] : [say.leftOut(host)]));
+  const skipped = unreachable.flatMap(({ host }) => (host === undefined ? [] : [messages.leftOut(host)]));
   return [
-    ...(begun === undefined ? [] : [say.goesOn(begun)]),
-    say.what(leaves.length, hosts.size),
+    ...(startedAt === undefined ? [] : [messages.goesOn(startedAt)]),
+    messages.what(leaves.length, hosts.size),
     ...lines,
-    ...left,
-    say.how[manner],
+    ...skipped,
+    messages.how[strategy],
   ];
 }

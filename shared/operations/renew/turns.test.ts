@@ -8,13 +8,13 @@ import { siteOf } from '../../cluster/site.ts';
 import { planRenewal } from './renew.ts';
 import { renewalOutline } from './turns.ts';
 
-const siteWith = (topology: 'external' | 'stacked', workers = 2) => {
+const buildSite = (topology: 'external' | 'stacked', workers = 2) => {
   const spec = clusterSpec.parse({ ...specOf({ topology, workers }), registry: { kind: 'cluster' } });
   return siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec));
 };
 
 /** The services that a plan restarts on a host. */
-const restartedBy = ({ steps }: Plan, host: string): string[] =>
+const findRestarts = ({ steps }: Plan, host: string): string[] =>
   steps
     .filter((step) => step.host === host)
     .flatMap(({ resources }) => resources)
@@ -28,15 +28,15 @@ const restartedBy = ({ steps }: Plan, host: string): string[] =>
 
 describe('the summary of a renewal', () => {
   test("lists hosts with the same changes together, masters first, and the operator's own certificates last", () => {
-    const site = siteWith('external');
-    const turns = renewalOutline(site, { groups: leafGroups, nodes: site.nodes.map(({ name }) => name) });
-    expect(turns.map(({ hosts }) => hosts)).toEqual([['m1', 'm2', 'm3'], ['w1', 'w2'], []]);
-    expect(turns[1]).toEqual({ hosts: ['w1', 'w2'], certificates: 2, restarts: ['kubelet.service'] });
-    expect(turns[2]).toMatchObject({ certificates: 1, restarts: [] });
+    const site = buildSite('external');
+    const outline = renewalOutline(site, { groups: leafGroups, nodes: site.nodes.map(({ name }) => name) });
+    expect(outline.map(({ hosts }) => hosts)).toEqual([['m1', 'm2', 'm3'], ['w1', 'w2'], []]);
+    expect(outline[1]).toEqual({ hosts: ['w1', 'w2'], certificates: 2, restarts: ['kubelet.service'] });
+    expect(outline[2]).toMatchObject({ certificates: 1, restarts: [] });
   });
 
   test('is empty if nothing is selected', () => {
-    expect(renewalOutline(siteWith('stacked'), { groups: [], nodes: ['m1'] })).toEqual([]);
+    expect(renewalOutline(buildSite('stacked'), { groups: [], nodes: ['m1'] })).toEqual([]);
   });
 
   test('names exactly the services that the plan restarts on each host', () => {
@@ -44,13 +44,13 @@ describe('the summary of a renewal', () => {
     const nodes = fc.subarray(['m1', 'm2', 'm3', 'w1', 'w2']);
     fc.assert(
       fc.property(fc.constantFrom('external' as const, 'stacked' as const), groups, nodes, (topology, someGroups, someNodes) => {
-        const site = siteWith(topology);
+        const site = buildSite(topology);
         const renewal = { groups: someGroups, nodes: someNodes };
         const plan = planRenewal(site, renewal);
-        const turns = renewalOutline(site, renewal);
+        const outline = renewalOutline(site, renewal);
         for (const { name } of site.nodes) {
-          const told = turns.find(({ hosts }) => hosts.includes(name))?.restarts ?? [];
-          expect([...told].sort()).toEqual([...new Set(restartedBy(plan, name))].sort());
+          const listedRestarts = outline.find(({ hosts }) => hosts.includes(name))?.restarts ?? [];
+          expect([...listedRestarts].sort()).toEqual([...new Set(findRestarts(plan, name))].sort());
         }
       }),
       { numRuns: 40 },

@@ -3,7 +3,7 @@ import { type Renewal, renewedLeaves } from './renew.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 import { barqueFiles } from '../../model/layout.ts';
 
-/** Hosts on which a renewal does the same. */
+/** A group of hosts on which a renewal makes the same changes. */
 export interface Turn {
   /** The nodes by their names in the spec, in the order in which they are changed; empty for the operator's own certificates. */
   readonly hosts: readonly string[];
@@ -14,7 +14,7 @@ export interface Turn {
 }
 
 /** The services that use the certificates of each group, and restart with them. */
-const readers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec'], layout: HostLayout) => readonly string[]>> = {
+const consumers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec'], layout: HostLayout) => readonly string[]>> = {
   etcd: ({ etcd }, layout) => [etcd.topology === 'external' ? layout.etcdUnit : 'etcd', 'kube-apiserver'],
   apiserver: () => ['kube-apiserver'],
   'front-proxy': () => ['kube-apiserver'],
@@ -22,27 +22,27 @@ const readers: Readonly<Record<LeafGroup, (spec: LeafCluster['spec'], layout: Ho
   registry: () => [barqueFiles.registryUnit],
   kubelet: (_, layout) => [layout.kubeletUnit],
 };
-const order = ['etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry', 'kubelet'] as const;
+const groupOrder = ['etcd', 'apiserver', 'front-proxy', 'kubeconfigs', 'registry', 'kubelet'] as const;
 
-/** What a renewal will change, computed from the spec alone, so that it can be shown before any host is asked. */
+/** Outlines a renewal from the spec alone, so that it can be shown before any host is contacted. */
 export function renewalOutline(cluster: LeafCluster, renewal: Renewal): Turn[] {
   const leaves = renewedLeaves(cluster, renewal);
-  const turns = new Map<string, Turn>();
+  const groups = new Map<string, Turn>();
   const masters = cluster.nodes.filter((node) => node.master);
   const hosts = [...masters, ...cluster.nodes.filter((node) => !node.master)].map(({ name }) => name);
   for (const host of [...hosts, undefined]) {
-    const own = leaves.filter(({ on }) => on?.host === host);
-    if (own.length === 0) continue;
+    const hostLeaves = leaves.filter(({ on: location }) => location?.host === host);
+    if (hostLeaves.length === 0) continue;
     const node = cluster.nodes.find(({ name }) => name === host);
-    const restarts = node === undefined ? [] : restartsFor(cluster, node.layout, own);
-    const key = `${own.length} ${restarts.join()}${host === undefined ? ' own' : ''}`;
-    const before = turns.get(key)?.hosts ?? [];
-    turns.set(key, { hosts: host === undefined ? [] : [...before, host], certificates: own.length, restarts });
+    const restarts = node === undefined ? [] : listRestarts(cluster, node.layout, hostLeaves);
+    const key = `${hostLeaves.length} ${restarts.join()}${host === undefined ? ' own' : ''}`;
+    const earlierHosts = groups.get(key)?.hosts ?? [];
+    groups.set(key, { hosts: host === undefined ? [] : [...earlierHosts, host], certificates: hostLeaves.length, restarts });
   }
-  return [...turns.values()];
+  return [...groups.values()];
 }
 
-function restartsFor({ spec }: LeafCluster, layout: HostLayout, leaves: readonly Leaf[]): string[] {
-  const groups = order.filter((group) => leaves.some((leaf) => leaf.group === group));
-  return [...new Set(groups.flatMap((group) => readers[group](spec, layout)))];
+function listRestarts({ spec }: LeafCluster, layout: HostLayout, leaves: readonly Leaf[]): string[] {
+  const groups = groupOrder.filter((group) => leaves.some((leaf) => leaf.group === group));
+  return [...new Set(groups.flatMap((group) => consumers[group](spec, layout)))];
 }

@@ -12,7 +12,7 @@ import { network } from '../planner/components.ts';
 import { api, healthCheck } from '../planner/restart.ts';
 import { workDirectory } from './sources.ts';
 
-/** At the first master's own API server: the endpoint may be among the things that are repaired. */
+/** Targets the first master's own API server, because the endpoint itself may need repair. */
 const kubectl = (site: Site, namespace: string, ...args: readonly string[]): string[] => [
   ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf, '--request-timeout=20s', '--server', api(site, site.first)],
   ...(namespace === '' ? [] : ['--namespace', namespace]),
@@ -24,17 +24,17 @@ const command = (argv: readonly string[], done: readonly string[]): CommandResou
   ...{ timeoutSeconds: 120, undo: 'none-needed' },
 });
 
-/** With patches, kubeadm prints its log among the objects, and no line break after one `---`. */
+/** With patches, kubeadm mixes its log into the objects, and omits the line break after one `---`. */
 const yamlOnly = commandLine(['sed', '-e', '/^\\[[a-z]*\\] /d', '-e', 's/^---\\([a-z]\\)/---\\n\\1/']);
 
-/** Creates the objects that a command prints. Those that exist stay as they are, with the site's edits, and make kubectl fail. */
-function created(site: Site, printing: readonly string[], namespace: string, object: string): CommandResource {
+/** Creates the objects that a command prints. Existing objects keep the operator's edits, and make kubectl exit with an error. */
+function createObjects(site: Site, printCommand: readonly string[], namespace: string, object: string): CommandResource {
   const create = commandLine(kubectl(site, '', 'create', `--field-manager=${fieldManager}`, '-f', '-'));
   const exists = kubectl(site, namespace, 'get', object, '-o', 'name');
-  return command(['sh', '-c', `"$@" | ${yamlOnly} | ${create} || ${commandLine(exists)}`, 'sh', ...printing], exists);
+  return command(['sh', '-c', `"$@" | ${yamlOnly} | ${create} || ${commandLine(exists)}`, 'sh', ...printCommand], exists);
 }
 
-/** The resources of a fix that goes through the API; undefined if it needs the bundle. */
+/** Builds the resources of a fix that goes through the API; undefined if it needs a bundle and there is none. */
 export function addOnFixed(site: Site, fix: Fix, hasBundle: boolean): Resource[] | undefined {
   if (fix.kind === 'spread-dns') return [healthCheck({ name: 'dns-spread' }, 60), healthCheck({ name: 'dns-settled' }, 120)];
   if (fix.kind === 'scale-dns') {
@@ -48,10 +48,10 @@ export function addOnFixed(site: Site, fix: Fix, hasBundle: boolean): Resource[]
   const path = `${workDirectory}/${object.replace('/', '-')}.yaml`;
   if (object !== networkDaemonSet(site.spec)) {
     const phase = object.endsWith('kube-proxy') ? 'kube-proxy' : 'coredns';
-    const printing = [`${layout.bin}/kubeadm`, 'init', 'phase', 'addon', phase, '--config', path, '--print-manifest'];
+    const printCommand = [`${layout.bin}/kubeadm`, 'init', 'phase', 'addon', phase, '--config', path, '--print-manifest'];
     return [
       { kind: 'file', path, mode: 0o600, content: kubeadmInit(site, site.first) },
-      created(site, printing, 'kube-system', object),
+      createObjects(site, printCommand, 'kube-system', object),
     ];
   }
   const manifest = hasBundle
@@ -62,12 +62,12 @@ export function addOnFixed(site: Site, fix: Fix, hasBundle: boolean): Resource[]
   return (
     manifest && [
       { kind: 'file', path, mode: 0o600, content: manifest.content },
-      created(site, ['cat', path], networkNamespace(site.spec), object),
+      createObjects(site, ['cat', path], networkNamespace(site.spec), object),
     ]
   );
 }
 
-/** The pod network's pod writes its node's CNI configuration when it starts. */
+/** Deletes a node's CNI pod, because its replacement writes the CNI configuration at start-up. */
 export function networkPodReplaced(site: Site, workloads: Workloads | undefined, { hostname }: SiteNode): Resource[] {
   const pods = workloads ? podsOf(workloads, networkDaemonSet(site.spec) ?? '') : [];
   return pods

@@ -6,16 +6,16 @@ import * as steps from './steps.ts';
 
 export const repairRequest = z.object({
   operation: z.literal('repair'),
-  /** Only programs, images and the files of a node without a baseline need one. */
+  /** A bundle is needed only for binaries, images, and the files of a node without a baseline. */
   ...z.object(bundleFields).partial().shape,
   /** By their names in the spec; by default all. */
   nodes: z.array(z.string()).max(limits.nodes).optional(),
-  /** Whether what a person changed is undone too. */
+  /** Whether manual edits are reverted too. */
   discardEdits: z.boolean().optional(),
 });
 export type RepairRequest = z.infer<typeof repairRequest>;
 
-/** Resolves the findings of the health check that need no person. It succeeds only if the cluster is healthy afterwards. */
+/** Fixes the health findings that need no manual action. It succeeds only if the cluster is healthy afterwards. */
 export const repairOperation = engineOperation(repairRequest, {
   allowedIn: ['standing', 'degraded', 'silent', 'split'],
   steps: Object.values(steps),
@@ -23,7 +23,7 @@ export const repairOperation = engineOperation(repairRequest, {
     en: { name: 'Repair', running: 'Repairing', success: 'The cluster is healthy', failed: 'The cluster is not healthy yet' },
     zh: { name: '修复', running: '正在修复', success: '集群已恢复健康', failed: '集群尚未恢复健康' },
   },
-  // it plans from the hosts alone, so it is simply run again; and `resume` must still find the run that it came between
+  // it plans from the hosts alone, so it is simply run again; and `resume` must still find the run that failed before it
   resumable: 'never',
   isTransparent: true,
   display: { restoresHealth: true },

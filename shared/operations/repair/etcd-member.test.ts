@@ -10,11 +10,11 @@ it.each([
     `ETCD_INITIAL_CLUSTER=${members}\nETCD_INITIAL_CLUSTER_STATE=existing\nETCD_INITIAL_CLUSTER_TOKEN=t\nETCD_EDITED=1\n`,
   ],
   [
-    "the first master's manifest, which has no state",
+    "the first master's manifest, which has no --initial-cluster-state",
     '    - etcd\n    - "--initial-cluster=m1=x"\n    - --edited=1\n',
     `    - etcd\n    - --initial-cluster=${members}\n    - --initial-cluster-state=existing\n    - --edited=1\n`,
   ],
-])('a rebuilt member joins the others and keeps its edits, in %s', (_, before, after) => {
+])('configures a rebuilt member to join the existing cluster and keeps manual edits, in %s', (_, before, after) => {
   expect(joining(before, members)).toBe(after);
   expect(joining(after, members)).toBe(after);
 });

@@ -16,7 +16,7 @@ import { keptData } from '../restore/new-member.ts';
 import { apiServerEnded, type Patient, reconnected, type Repairing, restarted } from './node.ts';
 import * as kinds from './steps.ts';
 
-/** The same settings of a member, as an environment file or a manifest, for joining these members. Edits in them stay. */
+/** Rewrites a member's environment file or manifest so that it joins these members. Manual edits are preserved. */
 export const joining = (settings: string, members: string): string =>
   settings
     .replace(/^(ETCD_INITIAL_CLUSTER_STATE=|\s*- ["']?--initial-cluster-state=).*\n/gm, '')
@@ -26,20 +26,20 @@ export const joining = (settings: string, members: string): string =>
       (_, item: string) => `${item}--initial-cluster=${members}\n${item}--initial-cluster-state=existing`,
     );
 
-/** Keeps the kubelet from starting a stacked member. Without its data it would found another cluster. */
+/** Keeps the kubelet from starting a stacked member, which would bootstrap a new cluster without its data. */
 export const memberHeldBack = ({ spec }: Patient): Resource[] =>
   spec.etcd.topology === 'stacked' ? [{ kind: 'moved', from: etcdSettingsPath(spec, layout), to: markers.repair }] : [];
 
-/** The member's settings for its new start; undefined if they are lost, and only the bundle has them. */
-function settingsOf({ site, source }: Repairing, patient: Patient): readonly Resource[] | undefined {
+/** Builds the member's configuration for rejoining; undefined if it is missing and only a bundle could restore it. */
+function buildJoinSettings({ site, source }: Repairing, target: Patient): readonly Resource[] | undefined {
   const path = etcdSettingsPath(site.spec, layout);
   const members = initialCluster(site.masters.map(memberName));
-  const present = etcdSettingsOn(patient);
-  const mode = patient.seen.files.get(path)?.mode ?? 0o600;
+  const current = etcdSettingsOn(target);
+  const mode = target.seen.files.get(path)?.mode ?? 0o600;
   const resources =
-    present === undefined
-      ? source(patient, { path, kind: 'config', required: true })
-      : [{ kind: 'file', path, mode, content: present } as const];
+    current === undefined
+      ? source(target, { path, kind: 'config', required: true })
+      : [{ kind: 'file', path, mode, content: current } as const];
   return resources?.map((one) =>
     one.kind === 'file' && one.path === path && typeof one.content === 'string'
       ? { ...one, content: joining(one.content, members) }
@@ -48,31 +48,32 @@ function settingsOf({ site, source }: Repairing, patient: Patient): readonly Res
 }
 
 /**
- * Rebuilds one member from the others: it stops, its data is moved aside, and it joins again as a learner under a new id. Each change of the
- * member list is decided from etcd's present state, and waits rather than risk the quorum. Undefined if the member's settings cannot be had.
- * @param donor a master whose member works
+ * Rebuilds one member from the others: it is stopped, its data is moved to a backup directory, and it rejoins as a learner with a
+ * new id. Each membership change is based on etcd's current state, and waits rather than risk the quorum. Undefined if the
+ * member's configuration is unavailable.
+ * @param donor a master whose member is healthy
  */
-export function rebuiltMember(repairing: Repairing, patient: Patient, how: EtcdDamage, donor: SiteNode): StepDraft[] | undefined {
-  const { site, ordered } = repairing;
-  const { node, spec, components } = patient;
+export function rebuiltMember(context: Repairing, target: Patient, damage: EtcdDamage, donor: SiteNode): StepDraft[] | undefined {
+  const { site, ordered: requestedAt } = context;
+  const { node, spec, components } = target;
   const [pki, member] = [etcdClientPkiOf(spec, layout), memberName(node)];
-  const change = (wanted: EtcdMemberResource['wanted'], timeoutSeconds: number): Resource => ({
+  const setMembership = (wanted: EtcdMemberResource['wanted'], timeoutSeconds: number): Resource => ({
     kind: 'etcd-member',
     member,
     wanted,
     pki,
     timeoutSeconds,
   });
-  const [here, there] = [
+  const [onTarget, onDonor] = [
     { phase: 'etcd', node },
     { phase: 'etcd', node: donor, of: node },
   ] as const;
-  const notFounding: Resource = { kind: 'absent', path: layout.etcdFounding };
-  const promoted: StepDraft = { ...there, kind: kinds.promoteMember, resources: [change('voter', 3600)] };
+  const removeBootstrapMarker: Resource = { kind: 'absent', path: layout.etcdFounding };
+  const promotion: StepDraft = { ...onDonor, kind: kinds.promoteMember, resources: [setMembership('voter', 3600)] };
   const path = etcdSettingsPath(spec, layout);
-  // their caches have another cluster's objects
-  const outdated =
-    how === 'diverged'
+  // the control plane's caches hold objects of the diverged cluster
+  const controlPlaneRestart =
+    damage === 'diverged'
       ? [
           staticPods(
             node,
@@ -80,49 +81,54 @@ export function rebuiltMember(repairing: Repairing, patient: Patient, how: EtcdD
           ),
         ]
       : [];
-  const used: StepDraft = {
-    ...{ ...here, kind: kinds.reconnectMember },
-    resources: [notFounding, { kind: 'absent', path: markers.repair }, ...reconnected(repairing, node), ...outdated],
+  const reconnection: StepDraft = {
+    ...{ ...onTarget, kind: kinds.reconnectMember },
+    resources: [
+      removeBootstrapMarker,
+      { kind: 'absent', path: markers.repair },
+      ...reconnected(context, node),
+      ...controlPlaneRestart,
+    ],
   };
-  if (how === 'learner') return [promoted, used];
-  const settings = settingsOf(repairing, patient);
+  if (damage === 'learner') return [promotion, reconnection];
+  const settings = buildJoinSettings(context, target);
   if (settings === undefined) return undefined;
   const isExternal = spec.etcd.topology === 'external';
-  const stopping: Resource[] = isExternal
+  const stopResources: Resource[] = isExternal
     ? [{ kind: 'stopped', unit: layout.etcdUnit }]
-    : // an interrupted rebuild may have left an earlier manifest aside
+    : // an interrupted rebuild may have left a moved manifest behind
       [
-        ...memberHeldBack(patient),
+        ...memberHeldBack(target),
         { kind: 'absent', path },
         healthCheck({ name: 'ended', node: node.hostname, components: ['etcd'] }, 180),
       ];
-  const starting: Resource[] = isExternal
+  const startResources: Resource[] = isExternal
     ? [
         { kind: 'file', path: layout.etcdFounding, mode: 0o600, content: `${site.cluster}\n` },
         { ...etcdService(site, node), serves: etcdLearnerServes(site, node) },
       ]
     : [
-        ...restarted(repairing, layout.kubeletUnit, 'learner'),
-        ...apiServerEnded(repairing, node, 'learner-api'),
+        ...restarted(context, layout.kubeletUnit, 'learner'),
+        ...apiServerEnded(context, node, 'learner-api'),
         staticPods(node, [{ component: 'etcd', watch: [path] }]),
       ];
   return [
     {
-      ...{ ...here, kind: kinds.retireMember },
+      ...{ ...onTarget, kind: kinds.retireMember },
       resources: [
         healthCheck({ name: 'etcd-takes-member', asked: donor.name, member, pki }, 120),
         ...(components.get('etcd') === 'yes' ? [healthCheck({ name: 'follows', pki }, 60)] : []),
-        ...stopping,
-        { kind: 'moved', from: `${node.storage.etcd}/member`, to: keptData(node, ordered) },
+        ...stopResources,
+        { kind: 'moved', from: `${node.storage.etcd}/member`, to: keptData(node, requestedAt) },
       ],
     },
-    { ...there, kind: kinds.replaceMember, resources: [change('unstarted', 120)] },
+    { ...onDonor, kind: kinds.replaceMember, resources: [setMembership('unstarted', 120)] },
     {
-      ...here,
+      ...onTarget,
       kind: kinds.startMember,
-      resources: [{ kind: 'directory', path: node.storage.etcd, mode: 0o700 }, ...settings, ...starting],
+      resources: [{ kind: 'directory', path: node.storage.etcd, mode: 0o700 }, ...settings, ...startResources],
     },
-    promoted,
-    used,
+    promotion,
+    reconnection,
   ];
 }

@@ -16,7 +16,7 @@ import { kubeletSeconds } from '../planner/reconfigure/written-by-kubeadm.ts';
 import { staticPods } from '../planner/restart.ts';
 import { type Source, workDirectory } from './sources.ts';
 
-/** What the parts of a repair share. */
+/** The context that all parts of a repair share. */
 export interface Repairing {
   readonly site: Site;
   readonly source: Source;
@@ -24,127 +24,135 @@ export interface Repairing {
   readonly ordered: string;
 }
 
-/** A node, and whether each of its components works. */
+/** A node to repair, with the health of each of its components. */
 export interface Patient extends ExaminedNode {
   readonly components: Components;
 }
 
-/** The unit or static pod that a fix restarts while it may be working. */
+/** The unit or static pod that a fix restarts although it may be healthy. */
 function interruptedBy(fix: Fix): string | undefined {
   if (fix.kind === 'manifest-copy') return fix.pod;
   return fix.kind === 'file' && fix.why !== 'lost' ? fix.file.user : undefined;
 }
 
-/** What a fix takes from the cluster for a moment. Bringing back what is lost or stopped takes nothing. */
+/** Returns what a fix briefly disrupts. Restoring a missing file or starting a stopped service disrupts nothing. */
 export function costOf({ spec, node, components }: Patient, fix: Fix): 'etcd' | 'api' | undefined {
   const user = interruptedBy(fix);
   if (user === undefined || !node.master) return undefined;
   if (user === etcdUser(spec, layout)) return components.get('etcd') === 'no' ? undefined : 'etcd';
-  const isOfApi = user === 'kube-apiserver' || endpointOf(spec.endpoint).pods?.some(({ name }) => name === user) === true;
-  return isOfApi && components.get(user) !== 'no' ? 'api' : undefined;
+  const servesApi = user === 'kube-apiserver' || endpointOf(spec.endpoint).pods?.some(({ name }) => name === user) === true;
+  return servesApi && components.get(user) !== 'no' ? 'api' : undefined;
 }
 
-/** What was started before this file was written is out of date. */
-const markOf = ({ ordered }: Repairing, part: string): FileResource => ({
+/** A marker file. Services and pods that started before it was written are restarted. */
+const restartMarker = ({ ordered: requestedAt }: Repairing, part: string): FileResource => ({
   kind: 'file',
   path: `${workDirectory}/${part}`,
   mode: 0o600,
-  content: `${ordered}\n`,
+  content: `${requestedAt}\n`,
 });
 
 /** Restarts a unit once in each part of a repair. */
-export function restarted(repairing: Repairing, unit: string, part: string): Resource[] {
-  const mark = markOf(repairing, part);
-  return [mark, { ...started(repairing.site, unit), watch: [mark.path] }];
+export function restarted(context: Repairing, unit: string, part: string): Resource[] {
+  const marker = restartMarker(context, part);
+  return [marker, { ...startService(context.site, unit), watch: [marker.path] }];
 }
 
-/** An API server that has lost its stacked member accepts requests and answers none. A new kubelet waits for it, and never starts the member. */
-export function apiServerEnded(repairing: Repairing, node: SiteNode, part: string): Resource[] {
-  const mark = markOf(repairing, part);
-  return [mark, { ...staticPods(node, [{ component: 'kube-apiserver', watch: [mark.path] }]), graceSeconds: 2 }];
+/**
+ * Restarts the API server. Without its stacked member it accepts requests but answers none, so a restarted kubelet waits for it
+ * and never starts the member.
+ */
+export function apiServerEnded(context: Repairing, node: SiteNode, part: string): Resource[] {
+  const marker = restartMarker(context, part);
+  return [marker, { ...staticPods(node, [{ component: 'kube-apiserver', watch: [marker.path] }]), graceSeconds: 2 }];
 }
 
-function started({ spec }: Site, unit: string): ServiceResource {
+function startService({ spec }: Site, unit: string): ServiceResource {
   const serves = unit === layout.kubeletUnit ? kubeletServing(spec, layout) : undefined;
   return { kind: 'service', unit, started: true, watch: [], ...(serves && { serves }) };
 }
 
-/** Starts a master's API server at once when etcd is back. It may be in a back-off of five minutes, or wait two to reconnect. */
-export const reconnected = (repairing: Repairing, node: SiteNode): Resource[] => [
-  ...restarted(repairing, layout.kubeletUnit, 'member'),
-  ...apiServerEnded(repairing, node, 'member-api'),
+/**
+ * Restarts a master's API server as soon as etcd is back. Otherwise it may back off for five minutes, or take two to reconnect.
+ */
+export const reconnected = (context: Repairing, node: SiteNode): Resource[] => [
+  ...restarted(context, layout.kubeletUnit, 'member'),
+  ...apiServerEnded(context, node, 'member-api'),
 ];
 
-/** The resources that make these fixes on a node: first the host, then files, then the services and pods that read them. */
-export function fixedOn(repairing: Repairing, patient: Patient, fixes: readonly Fix[], part: string): Resource[] {
-  const { site, source } = repairing;
-  const { node, tracked, seen, components } = patient;
+/** Builds the resources for these fixes on a node: host settings first, then files, then the services and pods that read them. */
+export function fixedOn(context: Repairing, target: Patient, fixes: readonly Fix[], part: string): Resource[] {
+  const { site, source } = context;
+  const { node, tracked, seen: observed, components } = target;
   // a manifest starts its pod at once, so everything that the pod reads comes first
   const isManifest = (path: string): number => Number(path.startsWith(`${layout.staticPods}/`));
   const files = fixes.filter((fix) => fix.kind === 'file').toSorted((a, b) => isManifest(a.file.path) - isManifest(b.file.path));
-  const ofUser = (user: string) => files.filter(({ file }) => file.user === user);
-  const has = (kind: 'start' | 'enable', unit: string): boolean => fixes.some((fix) => fix.kind === kind && fix.unit === unit);
+  const filesUsedBy = (user: string) => files.filter(({ file }) => file.user === user);
+  const hasFix = (kind: 'start' | 'enable', unit: string): boolean => fixes.some((fix) => fix.kind === kind && fix.unit === unit);
   const isDown = (pod: string): boolean =>
-    components.get(pod) === 'no' && (seen.files.get(manifestPath(layout, pod))?.size ?? 0) > 0;
-  // a new kubelet has no back-off of up to five minutes, and does not remember a second manifest of a pod
+    components.get(pod) === 'no' && (observed.files.get(manifestPath(layout, pod))?.size ?? 0) > 0;
+  // restarting the kubelet clears its back-off of up to five minutes, and its memory of a duplicate manifest
   const isKubeletStale =
-    tracked.staticPods.some((pod) => isDown(pod) && ofUser(pod).length > 0) || fixes.some(({ kind }) => kind === 'manifest-copy');
+    tracked.staticPods.some((pod) => isDown(pod) && filesUsedBy(pod).length > 0) ||
+    fixes.some(({ kind }) => kind === 'manifest-copy');
 
   const services = tracked.units.flatMap((unit): Resource[] => {
-    const changed = ofUser(unit).filter(({ file }) => file.kind !== 'program' && !file.isMinor);
+    const changed = filesUsedBy(unit).filter(({ file }) => file.kind !== 'program' && !file.isMinor);
     const isMember = unit === layout.etcdUnit;
-    // a member that works keeps running with the files that it has read; one that does not is started by `memberStarted`
-    const restarts = isMember ? components.get('etcd') !== 'no' && changed.some(({ why }) => why !== 'lost') : changed.length > 0;
-    if (has('start', unit) && !isMember) return [started(site, unit)];
-    if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restarted(repairing, unit, part);
-    const isUnlinked = has('enable', unit) || files.some(({ file }) => file.path === unitPath(unit));
-    return isUnlinked ? [{ kind: 'service', unit, started: false, watch: [] }] : [];
+    // a healthy member keeps running with the files that it has read; a failed one is started in a later step
+    const restarts = isMember
+      ? components.get('etcd') !== 'no' && changed.some(({ why: reason }) => reason !== 'lost')
+      : changed.length > 0;
+    if (hasFix('start', unit) && !isMember) return [startService(site, unit)];
+    if (restarts || (unit === layout.kubeletUnit && isKubeletStale)) return restarted(context, unit, part);
+    const needsEnabling = hasFix('enable', unit) || files.some(({ file }) => file.path === unitPath(unit));
+    return needsEnabling ? [{ kind: 'service', unit, started: false, watch: [] }] : [];
   });
   const pods = tracked.staticPods.flatMap((component) => {
-    const watch = ofUser(component).flatMap(({ file, why }) => (why === 'lost' ? [] : [file.path]));
+    const watch = filesUsedBy(component).flatMap(({ file, why: reason }) => (reason === 'lost' ? [] : [file.path]));
     return watch.length > 0 ? [{ component, watch }] : [];
   });
-  const restored = files.flatMap(({ file }) => source(patient, file) ?? []);
+  const restored = files.flatMap(({ file }) => source(target, file) ?? []);
   const isApiHanging =
-    tracked.staticPods.includes('etcd') && components.get('etcd') === 'no' && seen.running.has('kube-apiserver');
-  const isKubeletNew = services.some((one) => one.kind === 'service' && one.unit === layout.kubeletUnit && one.started);
+    tracked.staticPods.includes('etcd') && components.get('etcd') === 'no' && observed.running.has('kube-apiserver');
+  const restartsKubelet = services.some((one) => one.kind === 'service' && one.unit === layout.kubeletUnit && one.started);
   return [
-    ...fixes.flatMap((fix) => onHost(repairing, fix)),
-    ...distinct(restored),
-    ...distinct(services),
-    ...(isApiHanging && isKubeletNew ? apiServerEnded(repairing, node, `${part}-api`) : []),
+    ...fixes.flatMap((fix) => planHostFix(context, fix)),
+    ...dedupe(restored),
+    ...dedupe(services),
+    ...(isApiHanging && restartsKubelet ? apiServerEnded(context, node, `${part}-api`) : []),
     ...(pods.length > 0 ? [{ ...staticPods(node, pods), kubeletSeconds }] : []),
   ];
 }
 
-/** Starts an external member that is stopped, or that fails for a file that is back now. */
-export function memberStarted(repairing: Repairing, { node, components }: Patient, fixes: readonly Fix[]): Resource[] {
-  const { site } = repairing;
+/** Starts an external etcd member that is stopped, or that failed because of a file that is now restored. */
+export function memberStarted(context: Repairing, { node, components }: Patient, fixes: readonly Fix[]): Resource[] {
+  const { site } = context;
   const unit = layout.etcdUnit;
   if (fixes.some((fix) => fix.kind === 'start' && fix.unit === unit))
-    return [{ ...started(site, unit), watch: etcdService(site, node).watch }];
+    return [{ ...startService(site, unit), watch: etcdService(site, node).watch }];
   const hasNewFiles = fixes.some((fix) => fix.kind === 'file' && fix.file.user === unit);
-  return hasNewFiles && components.get('etcd') === 'no' ? restarted(repairing, unit, 'etcd') : [];
+  return hasNewFiles && components.get('etcd') === 'no' ? restarted(context, unit, 'etcd') : [];
 }
 
 /** A certificate and its key are two findings with the same resources. */
-const distinct = (resources: readonly Resource[]): Resource[] => [
+const dedupe = (resources: readonly Resource[]): Resource[] => [
   ...new Map(resources.map((one) => [JSON.stringify(one), one])).values(),
 ];
 
-/** Where a discarded edit is kept. */
-const keptEdit = ({ ordered }: Repairing, path: string): string =>
-  `${layout.state}/discarded/${ordered}/${path.slice(1).replaceAll('/', '_')}`;
+/** The path of the backup copy of a discarded edit. */
+const editBackupPath = ({ ordered: requestedAt }: Repairing, path: string): string =>
+  `${layout.state}/discarded/${requestedAt}/${path.slice(1).replaceAll('/', '_')}`;
 
-function onHost(repairing: Repairing, fix: Fix): readonly Resource[] {
-  const { site, ordered } = repairing;
-  const directory = { kind: 'directory', path: `${layout.state}/discarded/${ordered}`, mode: 0o700 } as const;
+function planHostFix(context: Repairing, fix: Fix): readonly Resource[] {
+  const { site, ordered: requestedAt } = context;
+  const directory = { kind: 'directory', path: `${layout.state}/discarded/${requestedAt}`, mode: 0o700 } as const;
   if (fix.kind === 'host') return fix.resources;
-  if (fix.kind === 'manifest-copy') return [directory, { kind: 'moved', from: fix.path, to: keptEdit(repairing, fix.path) }];
+  if (fix.kind === 'manifest-copy') return [directory, { kind: 'moved', from: fix.path, to: editBackupPath(context, fix.path) }];
   if (fix.kind === 'hosts-entry')
     return [{ kind: 'block', path: '/etc/hosts', block: 'barque', lines: hostLines(site.spec, [...site.nodes, ...site.away]) }];
   if (fix.kind !== 'file' || fix.why !== 'edited') return [];
-  const [from, to] = [fix.file.path, keptEdit(repairing, fix.file.path)];
+  const [from, to] = [fix.file.path, editBackupPath(context, fix.file.path)];
   return [
     directory,
     {

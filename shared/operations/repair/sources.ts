@@ -30,10 +30,10 @@ import { stackedEtcdDocuments } from '../planner/reconfigure/etcd.ts';
 import { patches } from '../planner/reconfigure/written-by-kubeadm.ts';
 import { scheduledBackup } from '../planner/scheduled-backup.ts';
 
-/** On a node while a repair is under way. */
+/** Exists on a node while a repair is in progress. */
 export const workDirectory = `${layout.state}/repair`;
 
-/** What brings a file back; undefined if that takes the bundle. */
+/** Returns the resources that restore a file; undefined if that needs a bundle. */
 export type Source = (examined: ExaminedNode, file: TrackedFile) => readonly Resource[] | undefined;
 
 const file = (path: string, content: FileResource['content'], mode = 0o644): FileResource => ({
@@ -44,11 +44,12 @@ const file = (path: string, content: FileResource['content'], mode = 0o644): Fil
 });
 
 /**
- * A file comes from the node's baseline, so that it is exactly what was there. Without a copy it is made as a deployment makes it.
- * @param hasBundle whether the site's bundle is that of the running version
- * @param isSettled false during an upgrade, when the spec does not say which version a node has
+ * Restores a file from the node's baseline, so that it is exactly as before. Without a copy there, it is generated as in a
+ * deployment.
+ * @param hasBundle whether the site's bundle has the running version
+ * @param hasUniformVersion false during an upgrade, when the spec does not say which version a node has
  */
-export function sourceFor(site: Site, hasBundle: boolean, isSettled: boolean): Source {
+export function sourceFor(site: Site, hasBundle: boolean, hasUniformVersion: boolean): Source {
   let deployed: ReadonlyMap<string, Resource> | undefined;
   return (examined, tracked) => {
     const { node } = examined;
@@ -56,9 +57,9 @@ export function sourceFor(site: Site, hasBundle: boolean, isSettled: boolean): S
     const { text, mode } = entriesOf(examined)[path] ?? {};
     if (kind === 'config' && text !== undefined) return [file(path, text, mode)];
     if (leaf) return leafResources(leaf, path);
-    if (kind !== 'credential' && !isSettled) return undefined;
-    const made = madeByKubeadm(site, node, path);
-    if (made) return made;
+    if (kind !== 'credential' && !hasUniformVersion) return undefined;
+    const regenerated = regenerateKubeadmFile(site, node, path);
+    if (regenerated) return regenerated;
     deployed ??= deployedFiles(site, hasBundle);
     const resource = deployed.get(`${node.name} ${path}`);
     return resource && [resource.kind === 'file' ? { ...resource, unlessPresent: false } : resource];
@@ -70,22 +71,22 @@ const leafResources = (leaf: Leaf, path: string): Resource[] => [
   ...(path === kubeletClient(layout) ? [{ kind: 'link', path, to: renewedClient(path), unlessPresent: false } as const] : []),
 ];
 
-/** The files and programs of a deployment, by host and path. */
+/** The files and binaries of a deployment, by host and path. */
 function deployedFiles(site: Site, hasBundle: boolean): Map<string, Resource> {
   const { spec, nodes } = site;
-  const chapters = [
+  const planners = [
     prepare,
     certificates,
     scheduledBackup,
     renewalTimers,
     ...(hasBundle ? [packages, etcd, endpoint, addOnSteps] : []),
   ];
-  const ofMasters = [...hardeningFiles(site), ...startupProbePatches(spec).map(({ path, content }) => file(path, content))];
+  const masterFiles = [...hardeningFiles(site), ...startupProbePatches(spec).map(({ path, content }) => file(path, content))];
   const parts = [
-    ...chapters.flatMap((chapter) => chapter(site)),
+    ...planners.flatMap((planner) => planner(site)),
     ...nodes.map((node) => ({
       node,
-      resources: [...kubeletFiles(spec, node), ...(node.master ? [...ofMasters, ...etcdMemberPki(site, node)] : [])],
+      resources: [...kubeletFiles(spec, node), ...(node.master ? [...masterFiles, ...etcdMemberPki(site, node)] : [])],
     })),
   ];
   return new Map(
@@ -97,8 +98,11 @@ function deployedFiles(site: Site, hasBundle: boolean): Map<string, Resource> {
   );
 }
 
-/** kubeadm's own files. Those of the kubelet are made here, because kubeadm needs the API for them, or overwrites both. */
-function madeByKubeadm(site: Site, node: SiteNode, path: string): Resource[] | undefined {
+/**
+ * Regenerates a file of kubeadm. The kubelet's files are rendered here, because kubeadm needs the API for them, or overwrites
+ * both.
+ */
+function regenerateKubeadmFile(site: Site, node: SiteNode, path: string): Resource[] | undefined {
   const { spec } = site;
   const socket = `unix://${runtimeOf(spec.runtime).socket}`;
   switch (path) {
@@ -120,13 +124,13 @@ function madeByKubeadm(site: Site, node: SiteNode, path: string): Resource[] | u
       return [file(path, [certificate(name)])];
     }
     case manifestPath(layout, 'etcd'):
-      return manifestWritten('etcd', ['etcd', 'local'], stackedEtcdDocuments(site, node).content);
+      return writeManifest('etcd', ['etcd', 'local'], stackedEtcdDocuments(site, node).content);
   }
   const pod = controlPlanePods.find((one) => manifestPath(layout, one) === path);
-  return pod && manifestWritten(pod, ['control-plane', pod.replace('kube-', '')], controlPlaneDocuments(site, node));
+  return pod && writeManifest(pod, ['control-plane', pod.replace('kube-', '')], controlPlaneDocuments(site, node));
 }
 
-/** What kubeadm adds to a KubeletConfiguration, and the kubelet does not assume by itself. */
+/** The KubeletConfiguration defaults of kubeadm that differ from the kubelet's own. */
 const kubeadmDefaults = (socket: string): JsonObject => ({
   authentication: { x509: { clientCAFile: `${layout.kubernetesPki}/ca.crt` } },
   containerRuntimeEndpoint: socket,
@@ -135,15 +139,15 @@ const kubeadmDefaults = (socket: string): JsonObject => ({
 });
 
 function kubeletFlags({ spec, founder }: Site, node: SiteNode, socket: string): string[] {
-  const own = argumentsAsMaps(spec.merge.kubeadm[node.name === founder.name ? 'init' : 'join'])['nodeRegistration'];
-  const { kubeletExtraArgs: given } = merge(nodeRegistration(spec, node), isObject(own) ? own : {});
-  const flags = { ...(minor(spec) < 34 && { 'container-runtime-endpoint': socket }), ...(isObject(given) && given) };
+  const registration = argumentsAsMaps(spec.merge.kubeadm[node.name === founder.name ? 'init' : 'join'])['nodeRegistration'];
+  const { kubeletExtraArgs: extraArgs } = merge(nodeRegistration(spec, node), isObject(registration) ? registration : {});
+  const flags = { ...(minor(spec) < 34 && { 'container-runtime-endpoint': socket }), ...(isObject(extraArgs) && extraArgs) };
   return Object.entries(flags).flatMap(([name, values]) =>
     [values].flat().map((value) => `--${name}=${typeof value === 'string' ? value : JSON.stringify(value)}`),
   );
 }
 
-function manifestWritten(pod: string, phase: readonly string[], documents: FileResource['content']): Resource[] {
+function writeManifest(pod: string, phase: readonly string[], documents: FileResource['content']): Resource[] {
   const config = `${workDirectory}/${pod}.yaml`;
   return [
     patches,

@@ -6,7 +6,7 @@ export const resetOperation = clusterOperation(resetRequest, {
   planner: async () => (await import('./reset.ts')).reset,
   // after an interrupted reset there is a record, but no cluster on the hosts
   allowedIn: ['absent', 'begun', 'standing', 'degraded', 'locked-out', 'silent'],
-  // a cluster that was used after a reset was cancelled is not to be deleted by a resume
+  // if a reset was cancelled and the cluster was used afterwards, a resume must not delete it
   resumable: 'until-used',
   confirmByName: {
     prompt: (name) => ({

@@ -72,7 +72,7 @@ export const resetProblems = {
     retry: false,
     en: (p) => ({
       what: 'The host belongs to another cluster, and is not cleaned',
-      found: `no mark of this cluster, and files of another one: ${list(p.paths)}`,
+      found: `no marker of this cluster, and files of another one: ${list(p.paths)}`,
       expected: 'a host that this workspace has deployed to',
       remedies: ['Check the address of this node in the spec'],
     }),

@@ -9,7 +9,7 @@ export const resetRequest = z.object({
   nodes: z.array(hostname).min(1).max(limits.nodes).optional(),
   /** The cluster's name as typed by the user, which is required to reset all hosts. */
   cluster: z.string().max(300).optional(),
-  /** It begins without a fresh backup. */
+  /** Skips the initial backup. */
   skipBackup: z.boolean().optional(),
 });
 export type ResetRequest = z.infer<typeof resetRequest>;

@@ -20,23 +20,25 @@ export const reset: Planner<ResetRequest> = {
   worksOnDeleted: true,
   failsOnFaultyWorker: true,
   needsEndpointHosts: true,
-  // after an interruption the cluster goes on falling apart
+  // after an interruption, a partly deleted cluster keeps degrading
   mayBecome: (state, { nodes }) => nodes === undefined && (state === 'degraded' || state === 'silent'),
   plan: (cluster, request) => {
-    const { nodes, away } = cluster;
-    const isMeant = ({ name }: { readonly name: string }) => request.nodes?.includes(name) !== false;
-    // one that came back after it was removed is now as good as any other host
+    const { nodes, away: unreachable } = cluster;
+    const isSelected = ({ name }: { readonly name: string }) => request.nodes?.includes(name) !== false;
+    // a removed host that came back is no longer listed as gone once it is cleaned
     const notCleaned = (gone: readonly string[]) =>
-      gone.filter((address) => !nodes.some((node) => isMeant(node) && node.nodeAddress === address));
-    const unreached = [...away, ...unreachedEndpointHosts(cluster)]
-      .filter(isMeant)
+      gone.filter((address) => !nodes.some((node) => isSelected(node) && node.nodeAddress === address));
+    const unreachableWarnings = [...unreachable, ...unreachedEndpointHosts(cluster)]
+      .filter(isSelected)
       .map(({ name }) => problem('reset.unreached', {}, { host: name }));
     return {
-      refused: request.nodes === undefined ? notNamed(cluster, request) : unfit(cluster, request.nodes),
-      warnings: unreached,
+      refused: request.nodes === undefined ? checkTypedName(cluster, request) : checkResettable(cluster, request.nodes),
+      warnings: unreachableWarnings,
       steps: [
-        ...nodes.filter(isMeant).flatMap((node) => cleaning(cluster, node)),
-        ...(request.nodes ? nodes.filter(isMeant).flatMap((node) => unregistered(cluster, node)) : resetEndpointHosts(cluster)),
+        ...nodes.filter(isSelected).flatMap((node) => cleaning(cluster, node)),
+        ...(request.nodes
+          ? nodes.filter(isSelected).flatMap((node) => deleteStaleNode(cluster, node))
+          : resetEndpointHosts(cluster)),
       ],
       after: (record) =>
         request.nodes === undefined ? undefined : { ...record, ...(record.gone && { gone: notCleaned(record.gone) }) },
@@ -44,8 +46,8 @@ export const reset: Planner<ResetRequest> = {
   },
 };
 
-/** The kubelet of a removed host that came back has registered its Node again. */
-function unregistered(cluster: FoundCluster, node: SiteNode): StepDraft[] {
+/** Deletes the Node that the kubelet of a removed host registered again when the host came back. */
+function deleteStaleNode(cluster: FoundCluster, node: SiteNode): StepDraft[] {
   const { record, first } = cluster;
   const isRecorded = record.nodes.some(({ name, hostname }) => name === node.name || hostname === node.hostname);
   const isRegistered = kubeNodesOf(cluster).some(({ name, address }) => name === node.hostname && address === node.nodeAddress);
@@ -54,23 +56,26 @@ function unregistered(cluster: FoundCluster, node: SiteNode): StepDraft[] {
   return [{ phase: 'leave', kind: removeNode, node: first, of: node, needs: [stepId(clean, node)], resources }];
 }
 
-const notNamed = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRequest): Problem[] =>
+const checkTypedName = ({ spec }: FoundCluster, { cluster: typed = '' }: ResetRequest): Problem[] =>
   typed === spec.name ? [] : [problem('reset.not-named', { typed, name: spec.name })];
 
 /**
  * A node of a working cluster must be removed first. Nodes of an unfinished cluster, and removed nodes that came back, can be
  * reset.
  */
-function unfit({ cluster, nodes, away, record, state, observed, isEnded }: FoundCluster, names: readonly string[]): Problem[] {
-  const known = [...nodes, ...away].map(({ name }) => name);
-  // a cluster that is silent may live again once its other hosts are back
-  const lives = isEnded !== true && state.kind !== 'begun' && state.kind !== 'absent';
+function checkResettable(
+  { cluster, nodes, away: unreachable, record, state, observed, isEnded }: FoundCluster,
+  names: readonly string[],
+): Problem[] {
+  const known = [...nodes, ...unreachable].map(({ name }) => name);
+  // an unresponsive cluster may recover once its other hosts are back
+  const isClusterAlive = isEnded !== true && state.kind !== 'begun' && state.kind !== 'absent';
   return names.flatMap((node): Problem[] => {
     if (!known.includes(node)) return [problem('leave.unknown', { node, nodes: known })];
     const view = observed.hosts.find(({ host }) => host === node);
     if (view && isForeignHost(cluster, view)) return [problem('reset.not-ours', { paths: view.signs }, { host: node })];
     const isMember = record.nodes.some(({ name, joined }) => name === node && joined);
-    const votes = isServing(view?.etcd);
-    return lives && (isMember || votes) ? [problem('reset.member', {}, { host: node })] : [];
+    const isEtcdVoter = isServing(view?.etcd);
+    return isClusterAlive && (isMember || isEtcdVoter) ? [problem('reset.member', {}, { host: node })] : [];
   });
 }

@@ -5,7 +5,7 @@ import { restoreRequest } from './request.ts';
 
 export const restoreOperation = clusterOperation(restoreRequest, {
   planner: async () => (await import('./restore.ts')).restore,
-  // if the masters disagree, a person decides which data is wanted: that of a backup may be
+  // if the masters' data has diverged (`split`), the operator may choose a backup instead
   allowedIn: ['absent', 'standing', 'degraded', 'locked-out', 'silent', 'split'],
   confirmByName: {
     prompt: (name) => ({

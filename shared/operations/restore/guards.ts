@@ -14,9 +14,9 @@ import type { FoundCluster, Intent } from '../operation.ts';
 import { stoppedManifestOf } from './steps.ts';
 import type { AnswerTo, HostQueryResult } from '../queries.ts';
 
-// What a restore must not do: split the cluster, or bring back data that its API servers or its etcd cannot read.
+// Checks that a restore neither splits the cluster nor brings back data that the API servers or etcd cannot read.
 
-/** Asks the etcd member of another master whether it runs. */
+/** Queries the status of another master's etcd member. */
 export const memberQuery = (layout: HostLayout, spec: ClusterSpec, { nodeAddress }: NodeIdentity): string[] => [
   ...[layout.etcdctl, ...etcdctl(etcdClientPkiOf(spec, layout), `https://${nodeAddress}:2379`)],
   ...['endpoint', 'status', '-w', 'json'],
@@ -27,9 +27,9 @@ const isDown = ({ status, errors = '' }: HostQueryResult): boolean =>
   status !== 0 && /deadline exceeded|connection refused|no route to host/i.test(errors) && !/handshake|x509|tls:/i.test(errors);
 
 /**
- * Refuses masters that a restore would leave out although they may still work: they would go on as a second cluster.
- * @param answers to `memberQuery`, by the name of the master that it is about
- * @param isResumed the API shows the nodes as they were in the backup then
+ * Refuses a restore that would leave out masters that may still be running: they would continue as a second cluster.
+ * @param answers the results of `memberQuery`, by the name of the queried master
+ * @param isResumed if so, the API shows the nodes as they were in the backup
  */
 export function stillRunning(
   { observed: { hosts }, record }: FoundCluster,
@@ -44,17 +44,17 @@ export function stillRunning(
     );
   return leftOut.flatMap((host) => {
     const answer = answers.get(host);
-    const runs = hosts.some((view) => view.host === host && view.etcd) || (answer !== undefined && !isDown(answer));
-    return runs || (!isResumed && isReady(host)) ? [problem('restore.still-running', {}, { host })] : [];
+    const isRunning = hosts.some((view) => view.host === host && view.etcd) || (answer !== undefined && !isDown(answer));
+    return isRunning || (!isResumed && isReady(host)) ? [problem('restore.still-running', {}, { host })] : [];
   });
 }
 
-/** The specs of which parts may be in use. */
-const specsIn = ({ spec, attempted = [] }: ClusterRecord): ClusterSpec[] => [spec, ...attempted];
+/** The specs that may be in effect: the last applied one, and those of unfinished applies. */
+const effectiveSpecs = ({ spec, attempted = [] }: ClusterRecord): ClusterSpec[] => [spec, ...attempted];
 
-/** The keys that a backup's Secrets need. */
-function keysOf({ name, record, encryption }: Backup): readonly string[] {
-  const specs = specsIn(record);
+/** The encryption keys that a backup's Secrets need. */
+function requiredKeys({ name, record, encryption }: Backup): readonly string[] {
+  const specs = effectiveSpecs(record);
   if (encryption === undefined) return specs.some(encrypts) ? [ownKey] : [];
   // freed pages keep ciphertext long after encryption has ended; only the settings of a scheduled backup are not known for sure
   return isScheduled(name) || specs.some(encrypts)
@@ -62,12 +62,12 @@ function keysOf({ name, record, encryption }: Backup): readonly string[] {
     : encryption.keys.filter((key) => key !== ownKey && specs.some(encryptionOf));
 }
 
-/** Why the API servers could not read the Secrets of a backup. */
-export function unreadableSecrets({ record, secretsKey }: FoundCluster, from: Backup): Problem[] {
-  const keys = keysOf(from);
-  const reads = keys.includes(ownKey) ? encrypts : (spec: ClusterSpec): boolean => encryptionOf(spec) !== undefined;
-  if (keys.length > 0 && !specsIn(record).every(reads)) return [problem('restore.encrypted', {})];
-  const needed = keys.includes(ownKey) ? from.encryption?.fingerprint : undefined;
+/** Returns the reason why the API servers could not decrypt a backup's Secrets, if there is one. */
+export function unreadableSecrets({ record, secretsKey }: FoundCluster, backup: Backup): Problem[] {
+  const keys = requiredKeys(backup);
+  const canDecrypt = keys.includes(ownKey) ? encrypts : (spec: ClusterSpec): boolean => encryptionOf(spec) !== undefined;
+  if (keys.length > 0 && !effectiveSpecs(record).every(canDecrypt)) return [problem('restore.encrypted', {})];
+  const needed = keys.includes(ownKey) ? backup.encryption?.fingerprint : undefined;
   return needed === undefined || needed === secretsKey
     ? []
     : [problem('restore.other-key', { needed, found: secretsKey ?? '-' })];
@@ -79,26 +79,41 @@ export const versionsQuery = (layout: HostLayout): string[] => [
   ...controlPlanePods.map(stoppedManifestOf),
 ];
 
-/** Compares the versions of a backup with those that run: a restore replaces data, and no program. */
+/** Compares a backup's versions with the running ones, because a restore replaces data but no binaries. */
 export function otherVersions(
   { record, backups, observed, masters }: FoundCluster,
-  from: Backup,
+  backup: Backup,
   answerTo: AnswerTo,
 ): Pick<Intent, 'refused' | 'warnings'> {
   const recorded = record.spec.kubernetes.version;
   const images = masters.map(({ name: host, layout }) => answerTo({ host, argv: versionsQuery(layout) }).output);
-  const runs = controlPlaneVersionsIn(images.join('\n')).at(-1) ?? recorded;
-  const backup = kubernetesOf(from, backups);
-  const isInUpgrade = runs !== recorded;
-  if (minorOf(backup) > minorOf(runs))
-    return { refused: [problem('restore.newer-version', { part: 'Kubernetes', backup, runs })], warnings: [] };
-  if (minorOf(backup) < minorOf(runs) && !isInUpgrade)
-    return { refused: [problem('restore.older-version', { name: from.name, backup, runs })], warnings: [] };
+  const runningVersion = controlPlaneVersionsIn(images.join('\n')).at(-1) ?? recorded;
+  const backupVersion = kubernetesOf(backup, backups);
+  const isInUpgrade = runningVersion !== recorded;
+  if (minorOf(backupVersion) > minorOf(runningVersion))
+    return {
+      refused: [problem('restore.newer-version', { part: 'Kubernetes', backup: backupVersion, runs: runningVersion })],
+      warnings: [],
+    };
+  if (minorOf(backupVersion) < minorOf(runningVersion) && !isInUpgrade)
+    return {
+      refused: [problem('restore.older-version', { name: backup.name, backup: backupVersion, runs: runningVersion })],
+      warnings: [],
+    };
   const etcd = observed.hosts
     .flatMap((host) => versionIn(host.etcd?.version ?? '') ?? [])
     .sort(compareVersions)
     .at(-1);
-  if (etcd !== undefined && minorOf(from.etcd.version) > minorOf(etcd))
-    return { refused: [problem('restore.newer-version', { part: 'etcd', backup: from.etcd.version, runs: etcd })], warnings: [] };
-  return { refused: [], warnings: isInUpgrade || backup !== runs ? [problem('restore.keeps-version', { backup, runs })] : [] };
+  if (etcd !== undefined && minorOf(backup.etcd.version) > minorOf(etcd))
+    return {
+      refused: [problem('restore.newer-version', { part: 'etcd', backup: backup.etcd.version, runs: etcd })],
+      warnings: [],
+    };
+  return {
+    refused: [],
+    warnings:
+      isInUpgrade || backupVersion !== runningVersion
+        ? [problem('restore.keeps-version', { backup: backupVersion, runs: runningVersion })]
+        : [],
+  };
 }

@@ -43,7 +43,7 @@ export const restoreProblems = {
       what: 'The backup is of another cluster',
       found: p.found,
       expected: p.expected,
-      remedies: ['Take a backup of this cluster', 'Or open the workspace that the backup belongs to'],
+      remedies: ['Choose a backup of this cluster', 'Or open the workspace that the backup belongs to'],
     }),
     zh: (p) => ({
       what: '该备份属于另一个集群',
@@ -55,7 +55,7 @@ export const restoreProblems = {
   'restore.other-settings': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The data of this backup does not fit the cluster, which was created anew with other settings',
+      what: 'The data of this backup does not fit the cluster, which was re-created with other settings',
       found: `different since the backup: ${list(p.paths)}`,
       expected: 'the settings that the cluster had at the time of the backup',
       remedies: ['Reset the hosts, deploy the cluster with the former settings, and restore then', 'Choose a later backup'],
@@ -133,7 +133,7 @@ export const restoreProblems = {
         'All pods are down until the end. What was written to Kubernetes since the backup is lost, and so are images that the bundle does not have',
       expected: 'The hosts answer, and the bundle and the backup are intact',
       remedies: [
-        'After an interruption, give the same command again',
+        'After an interruption, run the same command again',
         'Afterwards set kubernetes.version in your own copy of the spec',
       ],
     }),
@@ -191,7 +191,7 @@ export const restoreProblems = {
     retry: false,
     isNotice: true,
     en: () => ({
-      what: 'The backup is from before the cluster was created anew',
+      what: 'The backup is from before the cluster was re-created',
       found: 'the present cluster has other data',
       expected: 'the former cluster comes back on the present hosts, and everything in the present one is lost',
       remedies: ['Continue if the former cluster is lost'],
@@ -244,7 +244,7 @@ export const restoreProblems = {
   'restore.no-etcdutl': kind<{ path: string }>({
     retry: true,
     en: (p) => ({
-      what: 'The master lacks the program that restores etcd',
+      what: 'The master is missing the binary that restores etcd',
       found: `no ${p.path}: the cluster was made by an earlier Barque`,
       expected: 'etcdutl of the version of etcd that runs; nothing was started',
       remedies: [`Copy it there: it is in etcd's release archive beside etcdctl, and in the image of etcd`],
@@ -262,7 +262,7 @@ export const restoreProblems = {
       what: 'The backup cannot be opened',
       found: `the vault has no key that opens ${p.name}, or the file was changed`,
       expected: 'the vault that the workspace had when the backup was made, and the file as it was written',
-      remedies: ['Put back `vault.json` from a copy of the workspace', 'Take another backup'],
+      remedies: ['Put back `vault.json` from a copy of the workspace', 'Choose another backup'],
     }),
     zh: (p) => ({
       what: '无法打开备份',
@@ -285,11 +285,11 @@ export const restoreProblems = {
         window: 'Everything in Kubernetes returns to its state in the backup',
       },
       found:
-        'What was made or changed since is lost, pods that run since are ended, and what was deleted since comes back. What is in volumes stays as it is' +
-        (p.joined.length === 0 ? '' : `; joined since, and registered anew: ${list(p.joined)}`) +
+        'Objects created or changed since then are lost, pods started since then are stopped, and deleted objects come back. Data in volumes is not changed' +
+        (p.joined.length === 0 ? '' : `; joined since, and registered again: ${list(p.joined)}`) +
         (p.gone.length === 0 ? '' : `; removed since, and not brought back: ${list(p.gone)}`),
-      expected: 'The API is away until all members of etcd agree; containers on the nodes run on meanwhile',
-      remedies: [`The data of now is kept on each master, to be removed by hand: ${list(p.kept)}`],
+      expected: 'The API is unavailable until all etcd members agree; containers on the nodes keep running',
+      remedies: [`The current data is kept on each master, to be removed by hand: ${list(p.kept)}`],
     }),
     zh: (p) => ({
       what: { cli: `Kubernetes 中的全部内容将回到 ${p.made} 的状态`, window: 'Kubernetes 中的全部内容将回到备份时的状态' },
@@ -310,7 +310,7 @@ export const restoreProblems = {
       expected: 'the others start without it; its old etcd member can never join them',
       remedies: [
         'If possible, bring it back first, and start again',
-        'Otherwise keep it off the network until it was replaced or removed: with others that are left out it could go on as the former cluster',
+        'Otherwise keep it off the network until it was replaced or removed: with other skipped masters it could continue as the former cluster',
         'After the restore, replace the skipped masters',
       ],
     }),
@@ -329,8 +329,8 @@ export const restoreProblems = {
     retry: true,
     en: () => ({
       what: 'A master that cannot take part in the restore may still be running',
-      found: 'it is Ready, or its etcd member answers or could not be asked',
-      expected: 'masters that take part, or are off: otherwise they go on as a second cluster with other data',
+      found: 'it is Ready, or its etcd member answers or could not be queried',
+      expected: 'masters that take part, or are off: otherwise they continue as a second cluster with other data',
       remedies: ['Restore SSH access to it, and begin a new restore', 'Or switch it off, wait a minute, and try again'],
     }),
     zh: () => ({

@@ -9,7 +9,7 @@ export const restoreRequest = z.object({
   ordered: backupName,
   /** The cluster's name as typed by the user, because everything since the backup is lost. */
   cluster: z.string().max(300),
-  /** It begins without a fresh backup. */
+  /** Skips the initial backup. */
   skipBackup: z.boolean().optional(),
 });
 export type RestoreRequest = z.infer<typeof restoreRequest>;

@@ -17,48 +17,49 @@ import { versionsQuery } from './guards.ts';
 const name = '20260131-093005';
 const request = { operation: 'restore', backup: name, ordered: '20260131-103005', cluster: 'demo' } as const;
 
-interface Change {
+interface Overrides {
   readonly hosts?: Readonly<Record<string, Partial<HostView>>>;
   readonly facts?: Readonly<Record<string, Partial<HostFacts>>>;
   readonly backup?: Partial<Backup>;
 }
 
-function clusterOf(options: FixtureOptions = {}, { hosts = {}, facts = {}, backup = {} }: Change = {}): FoundCluster {
+function buildCluster(options: FixtureOptions = {}, { hosts = {}, facts = {}, backup = {} }: Overrides = {}): FoundCluster {
   const spec = specOf(options);
   const record = recordFor(spec);
   const site = siteOf(spec, clusterUid, factsOfAll(spec, facts), bundleOf(spec), { record });
-  const kept: Backup = {
+  const stored: Backup = {
     ...{ schema: 'barque-backup/v1', name, cluster: clusterUid, kubeSystem: 'uid-1', host: 'm2', record },
     etcd: { version: '3.6.5', revision: '1100' },
     snapshot: { digest: `sha256:${'5'.repeat(64)}`, size: 20e6 },
     ...backup,
   };
-  return { ...site, record, state: { kind: 'standing' }, observed: observedOf(spec, hosts), backups: [kept] };
+  return { ...site, record, state: { kind: 'standing' }, observed: observedOf(spec, hosts), backups: [stored] };
 }
 
 const addresses = ['10.0.0.11', '10.0.0.12', '10.0.0.13'];
-/** The answers of the masters: with which members they were restored, and that they have etcdutl. */
-const answered =
+/** Simulates the masters' query results: the peers that each was restored with, and that etcdutl is installed. */
+const respondWithPeers =
   (...members: readonly (readonly string[] | undefined)[]): Respond =>
   ({ host, argv }) => {
     if (argv[0] === 'test') return { status: 0, output: '' };
     if (argv.includes('endpoint')) return { status: 1, output: '', errors: 'connection refused' };
     if (argv[0] !== 'ls') return undefined;
-    const all = members[Number(host.slice(1)) - 1];
+    const peers = members[Number(host.slice(1)) - 1];
     return {
       status: 0,
-      output: ['snap', 'wal', ...(all ? [`barque-restore-20260131-103005@${all.join(',')}`] : []), ''].join('\n'),
+      output: ['snap', 'wal', ...(peers ? [`barque-restore-20260131-103005@${peers.join(',')}`] : []), ''].join('\n'),
     };
   };
-const answers = (...restored: readonly boolean[]): Respond => answered(...restored.map((is) => (is ? addresses : undefined)));
-const none = answers(false, false, false);
+const respondRestored = (...restored: readonly boolean[]): Respond =>
+  respondWithPeers(...restored.map((isRestored) => (isRestored ? addresses : undefined)));
+const noneRestored = respondRestored(false, false, false);
 const codes = ({ refused }: Intent): string[] => refused.map(({ code, host = '' }) => `${host} ${code}`.trim());
-const idsOf = (cluster: FoundCluster, { steps }: Intent): string[] => planOf(cluster, steps).steps.map(({ id }) => id);
+const stepIds = (cluster: FoundCluster, { steps }: Intent): string[] => planOf(cluster, steps).steps.map(({ id }) => id);
 
 describe('the plan of a restore', () => {
-  test.each(['external', 'stacked'] as const)('has these steps (%s etcd)', async (topology) => {
-    const cluster = clusterOf({ topology });
-    const { steps } = planOf(cluster, planWith(restore, cluster, request, none).steps);
+  test.each(['external', 'stacked'] as const)('has the steps of the golden file (%s etcd)', async (topology) => {
+    const cluster = buildCluster({ topology });
+    const { steps } = planOf(cluster, planWith(restore, cluster, request, noneRestored).steps);
     const text = steps
       .map(({ id, needs, resources }) =>
         [`${id} after ${needs.join(', ') || 'nothing'}`, ...resources.map((resource) => `  ${nameOf(resource)}`)].join('\n'),
@@ -67,19 +68,19 @@ describe('the plan of a restore', () => {
     await expect(`${text}\n`).toMatchFileSnapshot(`golden/restore-${topology}.txt`);
   });
 
-  test('tells HAProxy of the restored masters before their API servers start: others still have the old data', () => {
-    const cluster = clusterOf();
+  test('limits HAProxy to the restored masters before their API servers start, because others still have the old data', () => {
+    const cluster = buildCluster();
     const { endpoint } = cluster.spec;
     if (endpoint.kind !== 'keepalived') throw new Error('the sample has a VIP');
     const balanced = { ...cluster, spec: { ...cluster.spec, endpoint: { ...endpoint, balancer: 'haproxy' as const } } };
-    const { steps } = planOf(balanced, planWith(restore, balanced, request, none).steps);
+    const { steps } = planOf(balanced, planWith(restore, balanced, request, noneRestored).steps);
     const starting = steps.find(({ id }) => id === 'start-control-plane/m1')?.resources.map(nameOf) ?? [];
     expect(starting[0]).toBe('file /etc/barque/keepalived/haproxy.cfg');
   });
 
   test('gives all members the same data in a new etcd cluster', () => {
-    const cluster = clusterOf();
-    const commands = planWith(restore, cluster, request, none)
+    const cluster = buildCluster();
+    const commands = planWith(restore, cluster, request, noneRestored)
       .steps.filter(({ kind }) => kind.title === 'restore-etcd')
       .flatMap(({ resources }) => resources.flatMap((resource) => (resource.kind === 'command' ? [resource.argv] : [])));
     const shared = /^--(initial-cluster|initial-cluster-token|bump-revision)=/;
@@ -96,27 +97,30 @@ describe('the plan of a restore', () => {
   });
 
   test('continues with the masters that are not restored, and stops nothing if all are', () => {
-    const cluster = clusterOf();
-    const some = idsOf(cluster, planWith(restore, cluster, request, answers(true, false, true)));
+    const cluster = buildCluster();
+    const some = stepIds(cluster, planWith(restore, cluster, request, respondRestored(true, false, true)));
     expect(some.filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m2']);
     expect(some.filter((id) => id.startsWith('stop-control-plane/'))).toHaveLength(3);
-    const all = idsOf(cluster, planWith(restore, cluster, request, answers(true, true, true)));
+    const all = stepIds(cluster, planWith(restore, cluster, request, respondRestored(true, true, true)));
     expect(all.filter((id) => /^(bring|stop|restore)-/.test(id))).toEqual([]);
     expect(all).toEqual(expect.arrayContaining(['start-etcd/m1', 'start-control-plane/m3', 'restart-kubelet/w1']));
   });
 
   test('continues without a master that has no files of the cluster, and reports it', () => {
-    const ready = clusterOf({}, { hosts: { m3: bare } });
-    expect(codes(planWith(restore, ready, request, answers(false, false)))).toEqual(['m3 restore.still-running']);
-    const cluster = clusterOf({}, { hosts: { m1: { api: undefined }, m2: { api: undefined }, m3: bare } });
-    const intent = planWith(restore, cluster, request, answers(false, false));
-    expect(idsOf(cluster, intent).filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m1', 'restore-etcd/m2']);
+    const ready = buildCluster({}, { hosts: { m3: bare } });
+    expect(codes(planWith(restore, ready, request, respondRestored(false, false)))).toEqual(['m3 restore.still-running']);
+    const cluster = buildCluster({}, { hosts: { m1: { api: undefined }, m2: { api: undefined }, m3: bare } });
+    const intent = planWith(restore, cluster, request, respondRestored(false, false));
+    expect(stepIds(cluster, intent).filter((id) => id.startsWith('restore-etcd/'))).toEqual([
+      'restore-etcd/m1',
+      'restore-etcd/m2',
+    ]);
     expect(intent.warnings.map(({ code, host }) => [code, host])).toContainEqual(['restore.left-out', 'm3']);
   });
 
-  test('of a backup from before the cluster was created anew makes the nodes forget the addresses of their pods', () => {
-    const cluster = clusterOf({}, { backup: { kubeSystem: 'uid-2' } });
-    const intent = planWith(restore, cluster, request, none);
+  test("clears the nodes' pod address ranges if the backup is from before the cluster was re-created", () => {
+    const cluster = buildCluster({}, { backup: { kubeSystem: 'uid-2' } });
+    const intent = planWith(restore, cluster, request, noneRestored);
     expect(intent.warnings.map(({ code }) => code)).toEqual(['restore.cluster-anew', 'restore.goes-back']);
     const { steps } = planOf(cluster, intent.steps);
     expect(steps.filter(({ id }) => id.startsWith('forget-pod-range/')).map(({ host }) => host)).toEqual([
@@ -126,13 +130,13 @@ describe('the plan of a restore', () => {
       'w1',
     ]);
     expect(steps.find(({ id }) => id === 'restore-etcd/m1')?.needs).toContain('forget-pod-range/w1');
-    expect(idsOf(cluster, planWith(restore, cluster, request, answers(true, true, true))).join()).not.toContain(
+    expect(stepIds(cluster, planWith(restore, cluster, request, respondRestored(true, true, true))).join()).not.toContain(
       'forget-pod-range',
     );
   });
 
   test('registers nodes again that joined since, and removes those that the cluster no longer has', () => {
-    const cluster = clusterOf();
+    const cluster = buildCluster();
     const { record } = cluster;
     const joinedAt = timeOf(name) + 1000;
     const now = { ...record, nodes: record.nodes.map((node) => (node.name === 'm3' ? { ...node, joinedAt } : node)) };
@@ -140,8 +144,8 @@ describe('the plan of a restore', () => {
       ...record,
       nodes: record.nodes.map((node) => (node.name === 'w1' ? { ...node, hostname: 'old-w1' } : node)),
     };
-    const changed = { ...cluster, record: now, backups: cluster.backups.map((kept) => ({ ...kept, record: former })) };
-    const intent = planWith(restore, changed, request, none);
+    const changed = { ...cluster, record: now, backups: cluster.backups.map((stored) => ({ ...stored, record: former })) };
+    const intent = planWith(restore, changed, request, noneRestored);
     const { steps } = planOf(changed, intent.steps);
     const ids = steps.map(({ id }) => id);
     expect(ids.filter((id) => /^(forget-pod-range|register-again)\//.test(id)).sort()).toEqual([
@@ -164,49 +168,52 @@ describe('the plan of a restore', () => {
     expect(intent.warnings.at(-1)?.params).toMatchObject({ joined: ['m3', 'w1'], gone: ['old-w1'] });
   });
 
-  test('goes on with the masters with which it began', () => {
-    const cluster = clusterOf({}, { hosts: { m3: { etcd: undefined } } });
+  test('resumes with the same masters that it started with', () => {
+    const cluster = buildCluster({}, { hosts: { m3: { etcd: undefined } } });
     const [m1, m2] = addresses;
     const two = [m1 ?? '', m2 ?? ''];
-    expect(codes(planWith(restore, clusterOf(), request, answered(two, undefined, undefined)))).toEqual([
+    expect(codes(planWith(restore, buildCluster(), request, respondWithPeers(two, undefined, undefined)))).toEqual([
       'm3 restore.still-running',
     ]);
-    const later = planWith(restore, cluster, request, answered(two, undefined, undefined));
-    expect(idsOf(cluster, later).filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m2']);
+    const later = planWith(restore, cluster, request, respondWithPeers(two, undefined, undefined));
+    expect(stepIds(cluster, later).filter((id) => id.startsWith('restore-etcd/'))).toEqual(['restore-etcd/m2']);
     expect(later.warnings.map(({ code, host }) => [code, host])).toContainEqual(['restore.left-out', 'm3']);
-    const without = clusterOf({}, { hosts: { m3: bare } });
-    expect(planWith(restore, without, request, answered(addresses, undefined)).refused).toEqual([
+    const withoutM3 = buildCluster({}, { hosts: { m3: bare } });
+    expect(planWith(restore, withoutM3, request, respondWithPeers(addresses, undefined)).refused).toEqual([
       problem('restore.member-missing', { addresses: ['10.0.0.13'] }),
     ]);
   });
 
   test('is refused if its Secrets may be encrypted and the cluster does not use the key', () => {
-    const { spec } = clusterOf();
+    const { spec } = buildCluster();
     const strict = { ...spec, hardening: 'strict' } as const;
     for (const record of [recordFor(strict), { ...recordFor(spec), attempted: [strict] }])
-      expect(planWith(restore, clusterOf({}, { backup: { record } }), request, none).refused).toEqual([
+      expect(planWith(restore, buildCluster({}, { backup: { record } }), request, noneRestored).refused).toEqual([
         problem('restore.encrypted', {}),
       ]);
   });
 
-  test('is refused if the cluster was created anew with settings that do not fit, and the next apply brings the others about', () => {
-    const { spec } = clusterOf();
+  test("is refused if immutable settings differ from the backup's, and leaves mutable ones to the next apply", () => {
+    const { spec } = buildCluster();
     const withNetwork = (network: Partial<typeof spec.network>) =>
-      clusterOf({}, { backup: { record: recordFor({ ...spec, network: { ...spec.network, ...network } }) } });
-    const other = planWith(restore, withNetwork({ podSubnet: '10.200.0.0/16' }), request, none);
+      buildCluster({}, { backup: { record: recordFor({ ...spec, network: { ...spec.network, ...network } }) } });
+    const other = planWith(restore, withNetwork({ podSubnet: '10.200.0.0/16' }), request, noneRestored);
     expect(other.refused).toEqual([problem('restore.other-settings', { paths: ['network.podSubnet'] })]);
     const changed = withNetwork({ nodePorts: '20000-22767' });
-    const { refused, begun } = planWith(restore, changed, request, none);
+    const { refused, begun } = planWith(restore, changed, request, noneRestored);
     expect(refused).toEqual([]);
-    const noted = begun?.(changed.record);
-    expect(noted?.attempted).toHaveLength(1);
-    expect(noted && begun?.(noted).attempted).toHaveLength(1);
-    expect(planWith(restore, clusterOf(), request, none).begun?.(changed.record).attempted).toBeUndefined();
+    const updatedRecord = begun?.(changed.record);
+    expect(updatedRecord?.attempted).toHaveLength(1);
+    expect(updatedRecord && begun?.(updatedRecord).attempted).toHaveLength(1);
+    expect(planWith(restore, buildCluster(), request, noneRestored).begun?.(changed.record).attempted).toBeUndefined();
   });
 
   test("is refused for a backup of another cluster, without the cluster's name, and without a backup, free space or a master", () => {
-    const refusedWith = (change: Change, of: Partial<Record<keyof typeof request, string>> = {}, given = none) =>
-      codes(planWith(restore, clusterOf({}, change), { ...request, ...of, operation: 'restore' }, given));
+    const refusedWith = (
+      change: Overrides,
+      overrides: Partial<Record<keyof typeof request, string>> = {},
+      respond = noneRestored,
+    ) => codes(planWith(restore, buildCluster({}, change), { ...request, ...overrides, operation: 'restore' }, respond));
     expect(refusedWith({})).toEqual([]);
     expect(refusedWith({ backup: { cluster: '0'.repeat(32) } })).toEqual(['restore.other-cluster']);
     expect(refusedWith({}, { cluster: 'dmeo' })).toEqual(['restore.not-named']);
@@ -214,46 +221,56 @@ describe('the plan of a restore', () => {
     const full = { mounts: [{ path: '/', type: 'ext4', sizeBytes: 1e11, freeBytes: 1e8 }] };
     expect(refusedWith({ facts: { m2: full } })).toEqual(['m2 backup.no-room']);
     expect(refusedWith({ hosts: { m1: bare, m2: bare, m3: bare } })).toEqual(['restore.no-master']);
-    const without: Respond = (query) =>
-      query.host === 'm3' && query.argv[0] === 'test' ? { status: 1, output: '' } : none(query);
-    expect(refusedWith({}, {}, without)).toEqual(['m3 restore.no-etcdutl']);
+    const withoutEtcdutl: Respond = (query) =>
+      query.host === 'm3' && query.argv[0] === 'test' ? { status: 1, output: '' } : noneRestored(query);
+    expect(refusedWith({}, {}, withoutEtcdutl)).toEqual(['m3 restore.no-etcdutl']);
   });
 });
 
-describe('the versions of a backup', () => {
+describe('the version check of a restore', () => {
   const { version: recorded } = specOf().kubernetes;
-  const minor = (by: number): string => `1.${Number(recorded.split('.')[1]) + by}.2`;
-  const of = (...kubernetes: string[]): Partial<Backup> => ({ schema: 'barque-backup/v3', kubernetes });
-  const found = (cluster: FoundCluster, runs: string): string[] => {
-    const images = { status: 0, output: `    image: registry.k8s.io/kube-apiserver:v${runs}\n` };
+  const minor = (offset: number): string => `1.${Number(recorded.split('.')[1]) + offset}.2`;
+  const backupWithVersions = (...kubernetes: string[]): Partial<Backup> => ({ schema: 'barque-backup/v3', kubernetes });
+  const problemCodes = (cluster: FoundCluster, runningVersion: string): string[] => {
+    const images = { status: 0, output: `    image: registry.k8s.io/kube-apiserver:v${runningVersion}\n` };
     const { refused, warnings } = planWith(restore, cluster, request, (query) =>
-      query.argv.join() === versionsQuery(barqueLayout).join() ? images : none(query),
+      query.argv.join() === versionsQuery(barqueLayout).join() ? images : noneRestored(query),
     );
     return [...refused, ...warnings].map(({ code }) => code).filter((code) => code !== 'restore.goes-back');
   };
 
   test.each([
-    ['the same', of(recorded), recorded, []],
-    ['another patch', of(minor(0)), recorded, ['restore.keeps-version']],
-    ['a newer minor version on one master', of(recorded, minor(1)), recorded, ['restore.newer-version']],
-    ['an older minor version', of(minor(-1)), recorded, ['restore.older-version']],
-    ['the recorded one, in an unfinished upgrade', of(recorded), minor(1), ['restore.keeps-version']],
-    ['a newer etcd', { etcd: { version: '3.7.0', revision: '1100' } }, recorded, ['restore.newer-version']],
-  ])('%s', (_, backup, runs, expected) => {
-    expect(found(clusterOf({}, { backup }), runs)).toEqual(expected);
+    ['accepts the same version', backupWithVersions(recorded), recorded, []],
+    ['warns about another patch version', backupWithVersions(minor(0)), recorded, ['restore.keeps-version']],
+    [
+      'refuses a backup with a newer minor version on one master',
+      backupWithVersions(recorded, minor(1)),
+      recorded,
+      ['restore.newer-version'],
+    ],
+    ['refuses a backup of an older minor version', backupWithVersions(minor(-1)), recorded, ['restore.older-version']],
+    [
+      'warns about the recorded version during an unfinished upgrade',
+      backupWithVersions(recorded),
+      minor(1),
+      ['restore.keeps-version'],
+    ],
+    ['refuses a backup of a newer etcd', { etcd: { version: '3.7.0', revision: '1100' } }, recorded, ['restore.newer-version']],
+  ])('%s', (_, backup, runningVersion, expected) => {
+    expect(problemCodes(buildCluster({}, { backup }), runningVersion)).toEqual(expected);
   });
 
-  test('another patch in the record of a backup is no other setting, and leaves nothing to apply', () => {
+  test('does not treat another patch version as a changed setting', () => {
     const spec = specOf();
     const record = recordFor({ ...spec, kubernetes: { ...spec.kubernetes, version: minor(0) } });
-    const cluster = clusterOf({}, { backup: { record } });
-    const { refused, begun } = planWith(restore, cluster, request, none);
+    const cluster = buildCluster({}, { backup: { record } });
+    const { refused, begun } = planWith(restore, cluster, request, noneRestored);
     expect([refused, begun?.(cluster.record).attempted]).toEqual([[], undefined]);
   });
 
-  test('the later backups of an upgrade in the earlier format count as newer than their records', () => {
-    const cluster = clusterOf();
+  test("treats an upgrade's later backups in the old format as newer than their recorded version", () => {
+    const cluster = buildCluster();
     const earlier = cluster.backups.map((one) => ({ ...one, name: '20260131-093004-999' }));
-    expect(found({ ...cluster, backups: [...earlier, ...cluster.backups] }, recorded)).toEqual(['restore.newer-version']);
+    expect(problemCodes({ ...cluster, backups: [...earlier, ...cluster.backups] }, recorded)).toEqual(['restore.newer-version']);
   });
 });

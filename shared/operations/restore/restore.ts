@@ -20,8 +20,9 @@ import { barqueFiles } from '../../model/layout.ts';
 const etcdutlQuery = ({ layout }: SiteNode): string[] => ['test', '-f', layout.etcdutl];
 
 /**
- * All members of etcd begin anew with the data of one snapshot, as a cluster of their own that no old member can join. The old data is
- * kept beside the new. Pure, and made of what the masters have: a restore that was cut off anywhere goes on with those that are not restored.
+ * Restores all etcd members from one snapshot, as a new etcd cluster that no old member can join. The old data is kept next to
+ * the new. Pure, and based on the masters' actual state: an interrupted restore continues with the members that are not restored
+ * yet.
  */
 export const restore: Planner<RestoreRequest> = {
   queries: (found) => {
@@ -37,81 +38,84 @@ export const restore: Planner<RestoreRequest> = {
       unreadyPodsQuery(cluster.first),
     ];
   },
-  plan: (found, { backup, ordered, cluster: typed }, answerTo) => {
+  plan: (found, { backup: backupName, ordered: requestedAt, cluster: typed }, answerTo) => {
     const cluster = withoutEmptied(found);
     const { backups, spec, nodes, record } = cluster;
-    const from = backups.find(({ name }) => name === backup);
-    const nothing = { warnings: [], steps: [], after: (kept: ClusterRecord) => kept };
-    if (from === undefined)
+    const backup = backups.find(({ name }) => name === backupName);
+    const emptyPlan = { warnings: [], steps: [], after: (current: ClusterRecord) => current };
+    if (backup === undefined)
       return {
-        ...nothing,
-        refused: [problem('restore.unknown-backup', { name: backup, known: backups.map(({ name }) => name) })],
+        ...emptyPlan,
+        refused: [problem('restore.unknown-backup', { name: backupName, known: backups.map(({ name }) => name) })],
       };
-    if (typed !== spec.name) return { ...nothing, refused: [problem('restore.not-named', { typed, name: spec.name })] };
-    const reached = cluster.masters.map((node) => ({
+    if (typed !== spec.name) return { ...emptyPlan, refused: [problem('restore.not-named', { typed, name: spec.name })] };
+    const reachable = cluster.masters.map((node) => ({
       node,
-      members: restoredWith(answerTo({ host: node.name, argv: dataQuery(node) }).output, ordered),
+      members: restoredWith(answerTo({ host: node.name, argv: dataQuery(node) }).output, requestedAt),
       hasProgram: answerTo({ host: node.name, argv: etcdutlQuery(node) }).status === 0,
     }));
-    const begunWith = reached.find(({ members }) => members !== undefined)?.members;
-    const taking = reached.filter(({ node }) => begunWith?.includes(node.nodeAddress) !== false);
-    const masters = taking.map(({ node }) => node);
-    const left = taking.filter(({ members }) => members === undefined);
-    const missing = (begunWith ?? []).filter((address) => !masters.some(({ nodeAddress }) => nodeAddress === address));
+    const originalPeers = reachable.find(({ members }) => members !== undefined)?.members;
+    const participants = reachable.filter(({ node }) => originalPeers?.includes(node.nodeAddress) !== false);
+    const masters = participants.map(({ node }) => node);
+    const pending = participants.filter(({ members }) => members === undefined);
+    const missing = (originalPeers ?? []).filter((address) => !masters.some(({ nodeAddress }) => nodeAddress === address));
     const leftOut = record.nodes
       .filter(({ name, master }) => master && !masters.some((node) => node.name === name))
       .map(({ name }) => name);
-    const members = new Map(
+    const memberStatuses = new Map(
       absentMasters(cluster).map((node) => [
         node.name,
         answerTo({ host: cluster.first.name, argv: memberQuery(cluster.first.layout, spec, node) }),
       ]),
     );
-    const versions = otherVersions(cluster, from, answerTo);
+    const versions = otherVersions(cluster, backup, answerTo);
     const unready = unreadyPods(cluster, answerTo, true);
     const refused = [
-      // one that has begun must come to its end
-      ...(record.restore?.ordered === ordered ? [] : versions.refused),
+      // a restore that has started must be able to finish
+      ...(record.restore?.ordered === requestedAt ? [] : versions.refused),
       ...(missing.length > 0 ? [problem('restore.member-missing', { addresses: missing })] : []),
-      ...whyNot(
+      ...findBlockers(
         cluster,
-        from,
+        backup,
         masters,
-        left.map(({ node }) => node),
+        pending.map(({ node }) => node),
       ),
       ...(masters.length > 0
         ? stillRunning(
             cluster,
             leftOut.filter((name) => !missing.includes(identityOf(record, name)?.nodeAddress ?? '')),
-            members,
-            begunWith !== undefined,
+            memberStatuses,
+            originalPeers !== undefined,
           )
         : []),
-      ...left
+      ...pending
         .filter(({ hasProgram }) => !hasProgram)
         .map(({ node: { name, layout } }) => problem('restore.no-etcdutl', { path: layout.etcdutl }, { host: name })),
     ];
-    if (refused.length > 0) return { ...nothing, refused };
-    const revision = revisionOf(cluster, from, ordered, begunWith !== undefined);
-    const changes: Restoring = {
-      ...{ from, ordered, masters, revision },
-      restored: new Set(taking.filter(({ members }) => members !== undefined).map(({ node }) => node)),
-      joined: new Set(nodes.filter(({ name }) => hasJoinedSince(cluster, from, name))),
-      gone: formerNodes(from, record),
+    if (refused.length > 0) return { ...emptyPlan, refused };
+    const revision = chooseRevision(cluster, backup, requestedAt, originalPeers !== undefined);
+    const restoreContext: Restoring = {
+      ...{ from: backup, ordered: requestedAt, masters, revision },
+      restored: new Set(participants.filter(({ members }) => members !== undefined).map(({ node }) => node)),
+      joined: new Set(nodes.filter(({ name }) => hasJoinedSince(cluster, backup, name))),
+      gone: findRemovedNodes(backup, record),
     };
     return {
       refused,
       warnings: [
-        ...(isOfFormer(from.kubeSystem, cluster.record) ? [problem('restore.cluster-anew', {})] : []),
+        ...(isOfFormer(backup.kubeSystem, cluster.record) ? [problem('restore.cluster-anew', {})] : []),
         ...versions.warnings,
         ...unready.warnings,
-        ...consequences(changes, leftOut),
+        ...describeConsequences(restoreContext, leftOut),
       ],
       // the backup's pods are not those that were listed, so only Barque's own are waited for
-      steps: restoreSteps(cluster, changes),
-      backup: begunWith === undefined && hasPresentData(cluster) ? 'if-etcd-answers' : 'none',
-      begun: (kept) => ({ ...withSettingsOf(from, kept), restore: { ordered, revision: String(revision) } }),
-      after: (kept) => kept,
+      steps: restoreSteps(cluster, restoreContext),
+      backup: originalPeers === undefined && hasCurrentData(cluster) ? 'if-etcd-answers' : 'none',
+      begun: (current) => ({
+        ...markSettingsAttempted(backup, current),
+        restore: { ordered: requestedAt, revision: String(revision) },
+      }),
+      after: (current) => current,
     };
   },
 };
@@ -120,107 +124,120 @@ export const restore: Planner<RestoreRequest> = {
 const absentMasters = ({ record, masters }: FoundCluster): NodeIdentity[] =>
   record.nodes.filter(({ name, master }) => master && !masters.some((node) => node.name === name));
 
-/** It is recorded when a restore begins, since it must be the same on all members, whenever each is restored. */
-function revisionOf(
-  { record: { restore: latest, seen }, observed, backups }: FoundCluster,
-  from: Backup,
-  ordered: string,
+/** The revision is recorded when a restore starts, because it must be the same on all members, whenever each is restored. */
+function chooseRevision(
+  { record: { restore: latest, seen: lastObserved }, observed, backups }: FoundCluster,
+  backup: Backup,
+  requestedAt: string,
   isResumed: boolean,
 ): bigint {
-  if (latest?.ordered === ordered) return BigInt(latest.revision);
-  // an earlier release has begun it, and counted from the backup alone
-  if (isResumed) return revisionAfter(from, ordered, []);
-  const known = [latest, seen, ...observed.hosts.map(({ etcd }) => etcd), ...backups.map(({ etcd }) => etcd)];
+  if (latest?.ordered === requestedAt) return BigInt(latest.revision);
+  // an earlier release started this restore, and computed the revision from the backup alone
+  if (isResumed) return revisionAfter(backup, requestedAt, []);
+  const known = [latest, lastObserved, ...observed.hosts.map(({ etcd }) => etcd), ...backups.map(({ etcd }) => etcd)];
   return revisionAfter(
-    from,
-    ordered,
+    backup,
+    requestedAt,
     known.flatMap((one) => one?.revision ?? []),
   );
 }
 
-/** Whether what etcd has now is worth a backup. A member that began anew, or a split cluster, keeps its data on its own disk. */
-const hasPresentData = ({ state, record, observed }: FoundCluster): boolean =>
+/**
+ * Whether etcd's current data is worth a backup. A member that restarted empty, or a split cluster, keeps its data on its own
+ * disk.
+ */
+const hasCurrentData = ({ state, record, observed }: FoundCluster): boolean =>
   state.kind !== 'split' &&
   observed.hosts.every(({ etcd }) => !etcd || etcd.hasLeader || BigInt(etcd.revision) >= BigInt(record.seen?.revision ?? 0));
 
-/** Whether a node joined since the backup, perhaps in the place of another one with its name. */
-function hasJoinedSince(cluster: FoundCluster, from: Backup, name: string): boolean {
+/** Whether a node joined after the backup, possibly replacing another one of the same name. */
+function hasJoinedSince(cluster: FoundCluster, backup: Backup, name: string): boolean {
   const { hostname, joinedAt = 0 } = identityOf(cluster.record, name) ?? {};
-  const isKnown = from.record.nodes.some((node) => node.hostname === hostname);
-  return !isKnown || joinedAt > timeOf(from.name) || isOfFormer(from.kubeSystem, cluster.record);
+  const isKnown = backup.record.nodes.some((node) => node.hostname === hostname);
+  return !isKnown || joinedAt > timeOf(backup.name) || isOfFormer(backup.kubeSystem, cluster.record);
 }
 
-/** The host names of nodes that the backup has and the cluster has not. */
-const formerNodes = (from: Backup, { nodes }: ClusterRecord): string[] =>
-  from.record.nodes.map(({ hostname }) => hostname).filter((name) => !nodes.some(({ hostname }) => hostname === name));
+/** The host names of nodes that are in the backup but no longer in the cluster. */
+const findRemovedNodes = (backup: Backup, { nodes }: ClusterRecord): string[] =>
+  backup.record.nodes.map(({ hostname }) => hostname).filter((name) => !nodes.some(({ hostname }) => hostname === name));
 
-/** The spec of a backup, with the present version: no apply brings another one about. */
-const specOf = ({ record: { spec } }: Backup, { spec: { kubernetes } }: ClusterRecord): ClusterSpec => ({
+/** The backup's spec with the current Kubernetes version, because an apply cannot change the version. */
+const backupSpec = ({ record: { spec } }: Backup, { spec: { kubernetes } }: ClusterRecord): ClusterSpec => ({
   ...spec,
   kubernetes: { ...spec.kubernetes, version: kubernetes.version },
 });
 
-/** The settings in which the cluster differs from the backup's. One from before there were levels of hardening had the usual one. */
-function changedSince(from: Backup, now: ClusterRecord): Difference[] {
-  const settingsIn = (spec: ClusterSpec) => ({ hardening: usualHardening, ...spec });
-  const both = from.record.nodes.map(({ name }) => name).filter((name) => identityOf(now, name) !== undefined);
-  return differencesOf(settingsIn(specOf(from, now)), settingsIn(now.spec), both);
+/** The settings that differ from the backup's. A backup from before hardening levels existed had the default level. */
+function findChangedSettings(backup: Backup, now: ClusterRecord): Difference[] {
+  const withDefaults = (spec: ClusterSpec) => ({ hardening: usualHardening, ...spec });
+  const commonNodes = backup.record.nodes.map(({ name }) => name).filter((name) => identityOf(now, name) !== undefined);
+  return differencesOf(withDefaults(backupSpec(backup, now)), withDefaults(now.spec), commonNodes);
 }
 
-/** What Kubernetes keeps of the settings is as it was then: the next apply brings about again what an apply can change. */
-function withSettingsOf(from: Backup, record: ClusterRecord): ClusterRecord {
+/**
+ * Settings stored in Kubernetes revert to the backup's. Records its spec as attempted, so that the next apply reconciles them.
+ */
+function markSettingsAttempted(backup: Backup, record: ClusterRecord): ClusterRecord {
   const { attempted = [] } = record;
-  const then = JSON.stringify(specOf(from, record));
-  const isNoted = attempted.some((one) => JSON.stringify(one) === then);
-  return !isNoted && changedSince(from, record).some((difference) => isFollowed(changeableOf(difference)))
-    ? { ...record, attempted: [...attempted, specOf(from, record)] }
+  const backupSpecJson = JSON.stringify(backupSpec(backup, record));
+  const isRecorded = attempted.some((one) => JSON.stringify(one) === backupSpecJson);
+  return !isRecorded && findChangedSettings(backup, record).some((difference) => isFollowed(changeableOf(difference)))
+    ? { ...record, attempted: [...attempted, backupSpec(backup, record)] }
     : record;
 }
 
-/** Flags and gates that an upgrade may drop. The data do not depend on them. */
-const ofPrograms =
+/** Flags and feature gates that an upgrade may drop. The data does not depend on them. */
+const droppableSettings =
   /^merge\.kubeadm\.(\w+\.nodeRegistration\.kubeletExtraArgs|cluster\.featureGates|cluster\.etcd\.local\.extraArgs)\b/;
 
-/** Settings that only a new cluster can have: one that was created anew with others cannot use the backup's data. */
-const unfitSettings = (from: Backup, record: ClusterRecord): string[] =>
-  changedSince(from, record)
+/** Immutable settings that differ from the backup's. A cluster re-created with other values cannot use the backup's data. */
+const findImmutableChanges = (backup: Backup, record: ClusterRecord): string[] =>
+  findChangedSettings(backup, record)
     .filter((difference) => difference.node === undefined && ['never', 'not-yet'].includes(changeableOf(difference)))
     .map(({ path }) => path)
-    .filter((path) => !ofPrograms.test(path));
+    .filter((path) => !droppableSettings.test(path));
 
 /** Free space required besides the files that are sent, in bytes. */
-const spare = 256 * 1024 * 1024;
+const headroomBytes = 256 * 1024 * 1024;
 
-function whyNot(found: FoundCluster, from: Backup, masters: readonly SiteNode[], left: readonly SiteNode[]): Problem[] {
+function findBlockers(
+  found: FoundCluster,
+  backup: Backup,
+  masters: readonly SiteNode[],
+  pending: readonly SiteNode[],
+): Problem[] {
   const { cluster, record } = found;
-  if (from.cluster !== cluster) return [problem('restore.other-cluster', { found: from.cluster, expected: cluster })];
-  const unfit = unfitSettings(from, record);
-  if (unfit.length > 0) return [problem('restore.other-settings', { paths: unfit })];
+  if (backup.cluster !== cluster) return [problem('restore.other-cluster', { found: backup.cluster, expected: cluster })];
+  const immutableChanges = findImmutableChanges(backup, record);
+  if (immutableChanges.length > 0) return [problem('restore.other-settings', { paths: immutableChanges })];
   if (masters.length === 0) return [problem('restore.no-master', {})];
-  const unreadable = unreadableSecrets(found, from);
+  const unreadable = unreadableSecrets(found, backup);
   if (unreadable.length > 0) return unreadable;
-  return left.flatMap((node) => withoutRoom(node, from));
+  return pending.flatMap((node) => checkDiskSpace(node, backup));
 }
 
-/** The snapshot is copied to the master first, and its data is created beside the present data. */
-function withoutRoom({ name, storage, facts: { mounts } }: SiteNode, { snapshot: { size } }: Backup): Problem[] {
-  const [ofData, ofSnapshot] = [mountOf(storage.etcd, mounts), mountOf(barqueFiles.snapshots, mounts)];
-  const needed = size * (ofData === ofSnapshot ? 2 : 1) + spare;
-  return [...new Set([ofData, ofSnapshot])].flatMap((mount) =>
+/** The snapshot is copied to the master first, and the restored data is created next to the current data. */
+function checkDiskSpace({ name, storage, facts: { mounts } }: SiteNode, { snapshot: { size } }: Backup): Problem[] {
+  const [dataMount, snapshotMount] = [mountOf(storage.etcd, mounts), mountOf(barqueFiles.snapshots, mounts)];
+  const needed = size * (dataMount === snapshotMount ? 2 : 1) + headroomBytes;
+  return [...new Set([dataMount, snapshotMount])].flatMap((mount) =>
     mount !== undefined && mount.freeBytes < needed
       ? [problem('backup.no-room', { path: mount.path, free: mount.freeBytes, needed }, { host: name })]
       : [],
   );
 }
 
-/** What is lost, and which masters are left out. */
-function consequences({ from, masters, ordered, joined, gone }: Restoring, leftOut: readonly string[]): Problem[] {
+/** Warns about what is lost, and about the masters that are left out. */
+function describeConsequences(
+  { from: backup, masters, ordered: requestedAt, joined, gone }: Restoring,
+  leftOut: readonly string[],
+): Problem[] {
   return [
     problem('restore.goes-back', {
-      made: new Date(timeOf(from.name)).toISOString(),
+      made: new Date(timeOf(backup.name)).toISOString(),
       joined: [...joined].map(({ name }) => name),
       gone,
-      kept: [...new Set(masters.map((node) => keptData(node, ordered)))],
+      kept: [...new Set(masters.map((node) => keptData(node, requestedAt)))],
     }),
     ...leftOut.map((host) => problem('restore.left-out', {}, { host })),
   ];

@@ -20,7 +20,7 @@ import { keptData, newMember } from './new-member.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import { manifestPath } from '../../model/host-layout.ts';
 
-/** A restore that was decided. */
+/** The inputs of a restore that has passed its checks. */
 export interface Restoring {
   readonly from: Backup;
   /** When it was requested, in the format of a backup's name. */
@@ -33,110 +33,124 @@ export interface Restoring {
   readonly restored: ReadonlySet<SiteNode>;
   /** The nodes that joined since the backup: Kubernetes will not know them, or only as they were before. */
   readonly joined: ReadonlySet<SiteNode>;
-  /** The host names of the nodes that the backup has and the cluster has not. */
+  /** The host names of the nodes that are in the backup but no longer in the cluster. */
   readonly gone: readonly string[];
 }
 
 const controlPlane = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'] as const;
 
-/** The same place for every restore: one that was not finished may be followed by another. */
+/** The path is the same for every restore, because an unfinished restore may be followed by another. */
 export const stoppedManifestOf = (pod: string): string => `${barqueFiles.stoppedManifests}/barque-restore-${pod}.yaml`;
 
 /**
- * Nobody writes while any member is restored, none starts before all are, and no API server before they agree. Whoever loses power in
- * between starts nothing by itself: the static pods' manifests lie where the kubelet does not look.
+ * Orders a restore so that nothing writes while a member is restored, no member starts before all are restored, and no API server
+ * starts before they agree. A master that loses power in between starts nothing on boot, because its static pod manifests are
+ * moved out of the kubelet's directory.
  */
-export function restoreSteps(cluster: FoundCluster, restoring: Restoring): StepDraft[] {
-  const { from, ordered, masters, restored, joined, gone } = restoring;
+export function restoreSteps(cluster: FoundCluster, context: Restoring): StepDraft[] {
+  const { from: backup, ordered: requestedAt, masters, restored, joined, gone: removedNodes } = context;
   const { spec, nodes, first } = cluster;
   const isExternal = spec.etcd.topology === 'external';
-  const left = masters.filter((node) => !restored.has(node));
-  const asked = masters.includes(first) ? first : (masters[0] ?? first);
-  const snapshot = `${barqueFiles.snapshots}/${from.name}.db`;
-  const { digest, size } = from.snapshot;
-  const pki = etcdClientPkiOf(spec, asked.layout);
+  const pending = masters.filter((node) => !restored.has(node));
+  const coordinator = masters.includes(first) ? first : (masters[0] ?? first);
+  const snapshot = `${barqueFiles.snapshots}/${backup.name}.db`;
+  const { digest, size } = backup.snapshot;
+  const pki = etcdClientPkiOf(spec, coordinator.layout);
   const network = networkOf(spec.network.plugin);
-  const { range = [] } = network;
+  const { range: clearPodRange = [] } = network;
   // while no API server runs, no pod gets an address
-  const forgetting = range.length > 0 && left.length > 0 ? nodes.filter((node) => joined.has(node)) : [];
-  const watching = [
+  const nodesToClearRange = clearPodRange.length > 0 && pending.length > 0 ? nodes.filter((node) => joined.has(node)) : [];
+  const apiWatchers = [
     ...['coredns', 'kube-proxy', ...(network.watching ?? [])].map((container) => ({ namespace: 'kube-system', container })),
     ...network.namespaces.map((namespace) => ({ namespace })),
   ];
   const pods = isExternal ? controlPlane : (['etcd', ...controlPlane] as const);
 
-  const of = (kind: StepKind, on: readonly SiteNode[]) => on.map((node) => stepId(kind, node));
-  const each = (
+  const stepIds = (kind: StepKind, targets: readonly SiteNode[]) => targets.map((node) => stepId(kind, node));
+  const stepsOn = (
     kind: StepKind,
-    on: readonly SiteNode[],
+    targets: readonly SiteNode[],
     needs: readonly string[],
     resources: (node: SiteNode) => readonly Resource[],
-  ): StepDraft[] => on.map((node) => ({ phase: 'etcd', kind, node, needs, resources: resources(node) }));
+  ): StepDraft[] => targets.map((node) => ({ phase: 'etcd', kind, node, needs, resources: resources(node) }));
 
-  const startPods = (node: SiteNode, which: readonly string[]): Resource[] => [
-    ...which.map((pod) => ({ kind: 'moved', from: stoppedManifestOf(pod), to: manifestPath(node.layout, pod) }) as const),
+  const startPods = (node: SiteNode, components: readonly string[]): Resource[] => [
+    ...components.map((pod) => ({ kind: 'moved', from: stoppedManifestOf(pod), to: manifestPath(node.layout, pod) }) as const),
     staticPods(
       node,
-      which.map((component) => ({ component, watch: [manifestPath(node.layout, component)] })),
+      components.map((component) => ({ component, watch: [manifestPath(node.layout, component)] })),
     ),
   ];
 
   const all = [
-    ...each(steps.sendSnapshot, left, [], () => [
+    ...stepsOn(steps.sendSnapshot, pending, [], () => [
       { kind: 'directory', path: barqueFiles.snapshots, mode: 0o700 },
       { kind: 'binary', path: snapshot, mode: 0o600, blob: { digest, size, compression: 'none' }, installed: digest },
     ]),
-    ...each(steps.stopControlPlane, left.length > 0 ? masters : [], of(steps.sendSnapshot, left), (node) => [
-      // static pods only end while the kubelet runs
+    ...stepsOn(steps.stopControlPlane, pending.length > 0 ? masters : [], stepIds(steps.sendSnapshot, pending), (node) => [
+      // static pods are stopped only by a running kubelet
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [] },
       ...pods.map((pod) => ({ kind: 'moved', from: manifestPath(node.layout, pod), to: stoppedManifestOf(pod) }) as const),
       healthCheck({ name: 'ended', node: node.hostname, components: pods }, 180),
     ]),
-    ...each(steps.forgetRange, forgetting, of(steps.stopControlPlane, masters), () => range),
-    ...each(steps.restoreEtcd, left, [...of(steps.stopControlPlane, masters), ...of(steps.forgetRange, forgetting)], (node) => [
-      ...(isExternal ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
-      { kind: 'moved', from: `${node.storage.etcd}/member`, to: keptData(node, ordered) },
-      newMember({ node, members: masters, cluster: cluster.cluster, from, snapshot, ordered, revision: restoring.revision }),
-    ]),
-    ...each(steps.startEtcd, masters, of(steps.restoreEtcd, left), (node) =>
+    ...stepsOn(steps.forgetRange, nodesToClearRange, stepIds(steps.stopControlPlane, masters), () => clearPodRange),
+    ...stepsOn(
+      steps.restoreEtcd,
+      pending,
+      [...stepIds(steps.stopControlPlane, masters), ...stepIds(steps.forgetRange, nodesToClearRange)],
+      (node) => [
+        ...(isExternal ? [{ kind: 'stopped', unit: node.layout.etcdUnit } as const] : []),
+        { kind: 'moved', from: `${node.storage.etcd}/member`, to: keptData(node, requestedAt) },
+        newMember({
+          node,
+          members: masters,
+          cluster: cluster.cluster,
+          from: backup,
+          snapshot,
+          ordered: requestedAt,
+          revision: context.revision,
+        }),
+      ],
+    ),
+    ...stepsOn(steps.startEtcd, masters, stepIds(steps.restoreEtcd, pending), (node) =>
       isExternal ? [etcdService({ spec, masters }, node)] : startPods(node, ['etcd']),
     ),
-    ...each(steps.etcdAgrees, [asked], of(steps.startEtcd, masters), () => [
-      ...nospaceCleared(asked.layout, pki, masters.length, size),
+    ...stepsOn(steps.etcdAgrees, [coordinator], stepIds(steps.startEtcd, masters), () => [
+      ...nospaceCleared(coordinator.layout, pki, masters.length, size),
       healthCheck({ name: 'etcd-quorum', members: masters.length, pki }, secondsFor(size, 120)),
       healthCheck({ name: 'etcd-agrees', pki }, secondsFor(size, 60)),
     ]),
-    ...each(steps.startControlPlane, masters, of(steps.etcdAgrees, [asked]), (node) => [
+    ...stepsOn(steps.startControlPlane, masters, stepIds(steps.etcdAgrees, [coordinator]), (node) => [
       // masters that were off still have the old data when they come back
       ...(endpointOf(spec.endpoint).serving?.(masters, node) ?? []),
       ...startPods(node, controlPlane),
       healthCheck({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 240),
     ]),
-    ...each(steps.restartKubelet, nodes, of(steps.startControlPlane, masters), (node) => [
-      { kind: 'file', path: restoredFile, mode: 0o600, content: `${ordered}\n` },
+    ...stepsOn(steps.restartKubelet, nodes, stepIds(steps.startControlPlane, masters), (node) => [
+      { kind: 'file', path: restoredFile, mode: 0o600, content: `${requestedAt}\n` },
       { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [restoredFile] },
-      // after an outage of the API they retry with growing pauses, and use outdated names and addresses for up to a minute
-      { kind: 'restarted', containers: watching, watch: restoredFile },
+      // after an API outage these back off, and use stale names and addresses for up to a minute
+      { kind: 'restarted', containers: apiWatchers, watch: restoredFile },
     ]),
-    ...each(
+    ...stepsOn(
       steps.registerAgain,
       nodes.filter((node) => joined.has(node)),
-      of(steps.restartKubelet, nodes),
-      (node) => [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), registered(spec, node)],
-    ).map((step): StepDraft => ({ ...step, node: asked, of: step.node })),
-    ...each(steps.removeFormer, gone.length > 0 ? [asked] : [], of(steps.startControlPlane, masters), () =>
-      gone.map((hostname) => nodeRemoved(asked.layout, hostname, `former-${ordered}-${hostname}`)),
+      stepIds(steps.restartKubelet, nodes),
+      (node) => [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), joinLabelsAndTaints(spec, node)],
+    ).map((step): StepDraft => ({ ...step, node: coordinator, of: step.node })),
+    ...stepsOn(steps.removeFormer, removedNodes.length > 0 ? [coordinator] : [], stepIds(steps.startControlPlane, masters), () =>
+      removedNodes.map((hostname) => nodeRemoved(coordinator.layout, hostname, `former-${requestedAt}-${hostname}`)),
     ),
-    ...each(steps.clearSnapshot, masters, of(steps.etcdAgrees, [asked]), () => [
+    ...stepsOn(steps.clearSnapshot, masters, stepIds(steps.etcdAgrees, [coordinator]), () => [
       { kind: 'absent', path: barqueFiles.snapshots },
       { kind: 'absent', path: `${barqueFiles.state}/blobs/${digest.replace('sha256:', '')}` },
     ]),
   ];
-  return [...all, ...healthChecksAfter({ ...cluster, masters, first: asked }, all)];
+  return [...all, ...healthChecksAfter({ ...cluster, masters, first: coordinator }, all)];
 }
 
 /** The labels and taints that a node has from its join, which a kubelet does not set when it registers again. */
-const registered = (spec: ClusterSpec, node: SiteNode): LabelsResource => ({
+const joinLabelsAndTaints = (spec: ClusterSpec, node: SiteNode): LabelsResource => ({
   kind: 'labels',
   node: node.hostname,
   labels: {

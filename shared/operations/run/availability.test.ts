@@ -2,10 +2,10 @@ import { expect, it } from 'vitest';
 import { availabilityLines, longestOutage, mostOutages, type Sample, Tally } from './availability.ts';
 
 /** One sample every 100 ms: + succeeds, - fails, ? was not sent, and a space is no answer yet. */
-function tallied(samples: string) {
+function tallySamples(samples: string) {
   const tally = new Tally('api', 100, 0);
   const kinds: Record<string, Sample> = { '+': 'ok', '-': 'failed', '?': 'unsent' };
-  samples.split('').forEach((sign, at) => kinds[sign] && tally.add(kinds[sign], (at + 1) * 100));
+  samples.split('').forEach((symbol, index) => kinds[symbol] && tally.add(kinds[symbol], (index + 1) * 100));
   return tally.result(samples.length * 100);
 }
 
@@ -18,13 +18,13 @@ it.each([
   ['++--???++', 6, 2, 500],
   ['++------', 8, 6, 500],
   ['------', 6, 6, 500],
-])('%j: %i sent, %i failed, away for %i ms', (samples, sent, failed, away) => {
-  const result = tallied(samples);
-  expect([result.sent, result.failed, longestOutage(result)]).toEqual([sent, failed, away]);
+])('counts %j as %i sent, %i failed and %i ms of downtime', (samples, sent, failed, downtimeMs) => {
+  const result = tallySamples(samples);
+  expect([result.sent, result.failed, longestOutage(result)]).toEqual([sent, failed, downtimeMs]);
 });
 
-it('keeps the longest of very many outages, and finds those of a time', () => {
-  const result = tallied(`+------${'+---'.repeat(300)}+`);
+it('keeps only the longest outages, and finds the longest within an interval', () => {
+  const result = tallySamples(`+------${'+---'.repeat(300)}+`);
   expect([result.outages.length, longestOutage(result), longestOutage(result, { from: 900, to: 200_000 })]).toEqual([
     mostOutages,
     600,
@@ -33,5 +33,5 @@ it('keeps the longest of very many outages, and finds those of a time', () => {
 });
 
 it('never reports what was not measured as available', () => {
-  expect(availabilityLines([tallied('????')], 'en')[0]).toContain('not measured');
+  expect(availabilityLines([tallySamples('????')], 'en')[0]).toContain('not measured');
 });

@@ -6,20 +6,20 @@ export type Probe = {
   readonly id: string;
   readonly address: string;
   readonly port: number;
-  /** By default that of the monitoring. */
+  /** Defaults to the period of the monitoring. */
   readonly periodMs?: number;
 } & (
   | {
       readonly kind: 'api';
       readonly path: string;
-      /** Applies ConfigMaps below `path` whose names begin like this. Without it the request is a GET. */
+      /** Makes the probe apply ConfigMaps under `path` with this name prefix. Without it the request is a GET. */
       readonly writes?: string;
       /** All requests share one HTTP/2 connection, as those of a kubelet do. */
       readonly reusesConnection?: boolean;
-      /** The address of the API server that this connection should lead to at first, if a load balancer leads there. */
+      /** The address of the API server that this connection should initially reach, behind a load balancer. */
       readonly servedBy?: string;
     }
-  /** Asks for the address of `name`, over TCP. */
+  /** Resolves `name`, over TCP. */
   | { readonly kind: 'dns'; readonly name: string }
   /** Expects the status 200. */
   | { readonly kind: 'http'; readonly path: string }
@@ -39,7 +39,7 @@ export interface Monitoring {
   readonly disturbing: readonly string[];
 }
 
-/** A time in which no request succeeded, in ms since the epoch. */
+/** An interval in which no request succeeded, in ms since the epoch. */
 export interface Outage {
   readonly from: number;
   readonly to: number;
@@ -48,18 +48,18 @@ export interface Outage {
 /** The result of one probe. */
 export interface Availability {
   readonly probe: string;
-  /** Requests that no node could send are not among them. */
+  /** Excludes requests that no node could send. */
   readonly sent: number;
   readonly failed: number;
   readonly outages: readonly Outage[];
 }
 
-/** `unsent`: no node could send it, which says nothing of the cluster. */
+/** `unsent`: no node could send the request, which says nothing about the cluster. */
 export type Sample = 'ok' | 'failed' | 'unsent';
 
-/** The longest outages of a probe that are kept. */
+/** The number of outages that are kept for a probe; the shortest are dropped. */
 export const mostOutages = 100;
-/** Answers are late by less than this in any cluster, in ms. */
+/** Gaps shorter than this are normal jitter, in ms. */
 const jitterMs = 200;
 
 /** Adds up the samples of one probe, in the order in which they end. */
@@ -67,50 +67,53 @@ export class Tally {
   #sent = 0;
   #failed = 0;
   #outages: Outage[] = [];
-  #lastGood: number;
+  #lastSuccessAt: number;
   #isFailing = false;
 
   constructor(
     private readonly probe: string,
     private readonly periodMs: number,
-    begun: number,
+    startedAt: number,
   ) {
-    this.#lastGood = begun;
+    this.#lastSuccessAt = startedAt;
   }
 
   add(sample: Sample, at: number): void {
     if (sample === 'unsent') {
-      if (!this.#isFailing) this.#lastGood = at;
+      if (!this.#isFailing) this.#lastSuccessAt = at;
       return;
     }
     this.#sent++;
     this.#isFailing = sample === 'failed';
     if (this.#isFailing) this.#failed++;
     else {
-      this.#outages = this.#until(at);
-      this.#lastGood = at;
+      this.#outages = this.#outagesUntil(at);
+      this.#lastSuccessAt = at;
     }
   }
 
-  result(ended: number): Availability {
-    const outages = this.#isFailing ? this.#until(ended) : this.#outages;
+  result(endedAt: number): Availability {
+    const outages = this.#isFailing ? this.#outagesUntil(endedAt) : this.#outages;
     return { probe: this.probe, sent: this.#sent, failed: this.#failed, outages };
   }
 
-  #until(to: number): Outage[] {
-    const from = this.#lastGood + this.periodMs;
+  #outagesUntil(to: number): Outage[] {
+    const from = this.#lastSuccessAt + this.periodMs;
     if (to - from < jitterMs) return this.#outages;
     const all = [...this.#outages, { from, to }];
-    const [shortest] = all.length > mostOutages ? all.toSorted((a, b) => lengthOf(a) - lengthOf(b)) : [];
+    const [shortest] = all.length > mostOutages ? all.toSorted((a, b) => durationMs(a) - durationMs(b)) : [];
     return all.filter((one) => one !== shortest);
   }
 }
 
-const lengthOf = ({ from, to }: Outage): number => to - from;
+const durationMs = ({ from, to }: Outage): number => to - from;
 
-/** In ms. @param during only outages that overlap this time count, and those whole */
+/**
+ * The duration of the longest outage, in ms.
+ * @param during only outages that overlap this interval count, with their full duration
+ */
 export const longestOutage = ({ outages }: Availability, during: Outage = { from: 0, to: Infinity }): number =>
-  Math.max(0, ...outages.filter(({ from, to }) => from < during.to && to > during.from).map(lengthOf));
+  Math.max(0, ...outages.filter(({ from, to }) => from < during.to && to > during.from).map(durationMs));
 
 /** One line for each probe. */
 export const availabilityLines = (results: readonly Availability[], language: Language): string[] =>

@@ -30,7 +30,7 @@ export type RunEventBody =
   | { readonly type: 'resource-changed'; readonly step: StepId; readonly what: string }
   /** A line that a supervised command printed; sanitised and bounded. */
   | { readonly type: 'step-output'; readonly step: StepId; readonly line: string }
-  /** What a running step waits for, in the words of a health check (`nodes-ready: w1`). */
+  /** What a running step waits for, as a health check reports it (`nodes-ready: w1`). */
   | { readonly type: 'step-waiting'; readonly step: StepId; readonly what: string }
   /** A fault was injected; it heals by itself. */
   | { readonly type: 'fault-injected'; readonly step: StepId; readonly fault: FaultName; readonly host: string }

@@ -1,18 +1,18 @@
 import type { FaultName } from '../../plan/resources/fault.ts';
 import { type Availability, type Outage, Tally } from './availability.ts';
 
-/** A request of a probe that was answered or given up. Times are in ms since the epoch. */
+/** A probe request that was answered or timed out. Times are in ms since the epoch. */
 export interface TimedSample {
   readonly sent: number;
   readonly done: number;
   readonly isOk: boolean;
 }
 
-/** What one probe saw of a fault. */
+/** What one probe measured during a fault. */
 export interface ProbeResult extends Availability {
   /** The longest outage that passes. */
   readonly budgetMs: number;
-  /** The times in which requests were sent that failed, whether or not others succeeded. */
+  /** The intervals in which failed requests were sent, whether or not others succeeded. */
   readonly errors: readonly Outage[];
 }
 
@@ -37,19 +37,19 @@ export interface FaultResult {
 /** Failed requests that are closer together than this belong to one span, in ms. */
 const spanGapMs = 1000;
 
-/** Adds up the samples that ended during a time. */
+/** Adds up the samples that ended during an interval. */
 export function probeResult(
   { id, periodMs, budgetMs }: { readonly id: string; readonly periodMs: number; readonly budgetMs: number },
   samples: readonly TimedSample[],
   { from, to }: Outage,
 ): ProbeResult {
-  const own = samples.filter(({ done }) => done >= from && done <= to).toSorted((a, b) => a.done - b.done);
+  const inInterval = samples.filter(({ done }) => done >= from && done <= to).toSorted((a, b) => a.done - b.done);
   const tally = new Tally(id, periodMs, samples.findLast(({ done, isOk }) => isOk && done < from)?.done ?? from);
-  for (const { isOk, done } of own) tally.add(isOk ? 'ok' : 'failed', done);
+  for (const { isOk, done } of inInterval) tally.add(isOk ? 'ok' : 'failed', done);
   const errors: Outage[] = [];
-  for (const { sent } of own.filter(({ isOk }) => !isOk).toSorted((a, b) => a.sent - b.sent)) {
-    const begun = sent - (errors.at(-1)?.to ?? -Infinity) <= spanGapMs ? errors.pop()?.from : undefined;
-    errors.push({ from: begun ?? sent, to: sent + periodMs });
+  for (const { sent } of inInterval.filter(({ isOk }) => !isOk).toSorted((a, b) => a.sent - b.sent)) {
+    const spanStart = sent - (errors.at(-1)?.to ?? -Infinity) <= spanGapMs ? errors.pop()?.from : undefined;
+    errors.push({ from: spanStart ?? sent, to: sent + periodMs });
   }
   return { ...tally.result(to), budgetMs, errors };
 }

@@ -11,8 +11,8 @@ import { initialRunState, noCounts, type RunState } from './state.ts';
 
 const step = (phase: StepSummary['phase'], host: string): StepSummary => ({ id: `${phase}/${host}`, phase, title: phase, host });
 const steps = [step('etcd', 'm1'), step('prepare', 'm1'), step('prepare', 'w1'), step('workers', 'w1')];
-const began: RunEvent = { at: 1000, type: 'run-started', run: 'r1', cluster: 'c1', steps };
-const after = (...events: RunEvent[]): RunState => [began, ...events].reduce(reduce, initialRunState);
+const runStarted: RunEvent = { at: 1000, type: 'run-started', run: 'r1', cluster: 'c1', steps };
+const stateAfter = (...events: RunEvent[]): RunState => [runStarted, ...events].reduce(reduce, initialRunState);
 const start = (at: number, id: string): RunEvent => ({ at, type: 'step-started', step: id });
 const finish = (at: number, id: string, outcome: Outcome = 'changed'): RunEvent => ({
   at,
@@ -23,42 +23,44 @@ const finish = (at: number, id: string, outcome: Outcome = 'changed'): RunEvent 
 });
 
 /** The matrix, a row for each phase. */
-const rowsOf = ({ phases, hosts, cells }: RunState) =>
+const matrixRows = ({ phases, hosts, cells }: RunState) =>
   phases.map((phase, row) => ({ phase, cells: [...cells].slice(row * hosts.length, (row + 1) * hosts.length) }));
 
 describe('reduce', () => {
   it('arranges steps in a matrix of phases and hosts', () => {
-    const state = after();
+    const state = stateAfter();
     expect(state).toMatchObject({ status: 'running', run: 'r1', cluster: 'c1', startedAt: 1000, hosts: ['m1', 'w1'] });
-    expect(rowsOf(state).map(({ phase, cells }) => [phase, cells.map(({ host, counts }) => [host, counts.waiting])])).toEqual([
+    expect(matrixRows(state).map(({ phase, cells }) => [phase, cells.map(({ host, counts }) => [host, counts.waiting])])).toEqual(
       [
-        'prepare',
         [
-          ['m1', 1],
-          ['w1', 1],
+          'prepare',
+          [
+            ['m1', 1],
+            ['w1', 1],
+          ],
+        ],
+        [
+          'etcd',
+          [
+            ['m1', 1],
+            ['w1', 0],
+          ],
+        ],
+        [
+          'workers',
+          [
+            ['m1', 0],
+            ['w1', 1],
+          ],
         ],
       ],
-      [
-        'etcd',
-        [
-          ['m1', 1],
-          ['w1', 0],
-        ],
-      ],
-      [
-        'workers',
-        [
-          ['m1', 0],
-          ['w1', 1],
-        ],
-      ],
-    ]);
+    );
     expect(counts(state)).toEqual({ ...noCounts, waiting: 4, done: 0, total: 4 });
   });
 
   it('follows a step from start to end', () => {
     const id = 'prepare/m1';
-    const during = after(
+    const during = stateAfter(
       start(1100, id),
       { at: 1200, type: 'step-waiting', step: id, what: 'lock' },
       { at: 1250, type: 'resource-changing', step: id, what: 'file /etc/hosts' },
@@ -87,7 +89,7 @@ describe('reduce', () => {
     expect(stepOf(done, id)).toMatchObject({ status: 'changed', finishedAt: 1700, changed: 1, changing: undefined });
     expect(running(done)).toEqual([]);
     expect(elapsed(stepOf(done, id) ?? {}, 9999)).toBe(600);
-    expect(rowsOf(done)[0]).toMatchObject({
+    expect(matrixRows(done)[0]).toMatchObject({
       cells: [
         { host: 'm1', startedAt: 1100, finishedAt: 1700 },
         { host: 'w1', counts: { waiting: 1 } },
@@ -97,7 +99,7 @@ describe('reduce', () => {
 
   it('records who decided to skip a step, and counts it neither as done nor as failed', () => {
     const id = 'prepare/w1';
-    const state = after(
+    const state = stateAfter(
       start(1100, id),
       { at: 1101, type: 'step-skipped', step: id, by: 'ops@laptop', decided: 900 },
       finish(1102, id, 'skipped'),
@@ -108,61 +110,61 @@ describe('reduce', () => {
     expect(statusOf({ ...noCounts, waiting: 1, skipped: 1 })).toBe('running');
   });
 
-  it('knows the step of each problem', () => {
-    const why = problem('run.step-crashed', { step: 'etcd/m1', reason: 'x' }, { host: 'm1' });
-    const own = problem('run.step-crashed', { step: '', reason: 'y' });
-    const state = after(
+  it('maps each problem to its step', () => {
+    const failure = problem('run.step-crashed', { step: 'etcd/m1', reason: 'x' }, { host: 'm1' });
+    const runFailure = problem('run.step-crashed', { step: '', reason: 'y' });
+    const state = stateAfter(
       start(1100, 'etcd/m1'),
-      { at: 1300, type: 'step-finished', step: 'etcd/m1', outcome: 'failed', problems: [why] },
-      { at: 1400, type: 'run-finished', outcome: 'failed', problems: [why, own] },
+      { at: 1300, type: 'step-finished', step: 'etcd/m1', outcome: 'failed', problems: [failure] },
+      { at: 1400, type: 'run-finished', outcome: 'failed', problems: [failure, runFailure] },
     );
     expect(state.problems.map((one) => stepOfProblem(state, one)?.id)).toEqual(['etcd/m1', undefined]);
   });
 
-  it('knows how long a step has been waiting for the same thing', () => {
+  it('tracks how long a step has been waiting for the same thing', () => {
     const waiting = (at: number, what: string): RunEvent => ({ at, type: 'step-waiting', step: 'etcd/m1', what });
-    const state = after(start(1100, 'etcd/m1'), waiting(1200, 'm2'), waiting(1300, 'm2'));
+    const state = stateAfter(start(1100, 'etcd/m1'), waiting(1200, 'm2'), waiting(1300, 'm2'));
     expect(stepOf(state, 'etcd/m1')).toMatchObject({ waitingFor: 'm2', since: 1200, heardAt: 1300 });
     expect(stepOf(reduce(state, waiting(1400, 'm3')), 'etcd/m1')).toMatchObject({ waitingFor: 'm3', since: 1400 });
   });
 
   it('keeps the problems of a failed step and the resource it was changing, each problem once', () => {
     const id = 'etcd/m1';
-    const why = problem('run.step-crashed', { step: id, reason: 'x' }, { host: 'm1' });
+    const failure = problem('run.step-crashed', { step: id, reason: 'x' }, { host: 'm1' });
     const other = problem('run.step-crashed', { step: id, reason: 'y' }, { host: 'm1' });
-    const state = after(
+    const state = stateAfter(
       start(1100, id),
       { at: 1200, type: 'resource-changing', step: id, what: 'service etcd' },
-      { at: 1300, type: 'step-finished', step: id, outcome: 'failed', problems: [why] },
-      { at: 1400, type: 'run-finished', outcome: 'failed', problems: [{ ...why }, other] },
+      { at: 1300, type: 'step-finished', step: id, outcome: 'failed', problems: [failure] },
+      { at: 1400, type: 'run-finished', outcome: 'failed', problems: [{ ...failure }, other] },
     );
-    expect(stepOf(state, id)).toMatchObject({ status: 'failed', changing: 'service etcd', problems: [why] });
-    expect(state).toMatchObject({ status: 'failed', finishedAt: 1400, problems: [why, other] });
-    expect(rowsOf(state)[1]?.cells[0]?.counts.failed).toBe(1);
+    expect(stepOf(state, id)).toMatchObject({ status: 'failed', changing: 'service etcd', problems: [failure] });
+    expect(state).toMatchObject({ status: 'failed', finishedAt: 1400, problems: [failure, other] });
+    expect(matrixRows(state)[1]?.cells[0]?.counts.failed).toBe(1);
     expect(elapsed(state, 9999)).toBe(400);
   });
 
-  it('starts again with the next run, and ignores events of unknown steps', () => {
-    const state = after(start(1100, 'prepare/m1'), { ...began, at: 5000, run: 'r2' }, start(5100, 'nobody'));
-    expect(state).toEqual({ ...reduce(initialRunState, { ...began, at: 5000, run: 'r2' }), at: 5100 });
+  it('resets on the next run, and ignores events of unknown steps', () => {
+    const state = stateAfter(start(1100, 'prepare/m1'), { ...runStarted, at: 5000, run: 'r2' }, start(5100, 'nobody'));
+    expect(state).toEqual({ ...reduce(initialRunState, { ...runStarted, at: 5000, run: 'r2' }), at: 5100 });
   });
 
   it('does not change earlier states', () => {
-    const before = after(start(1100, 'prepare/m1'));
-    const seen = () => JSON.stringify([before, [...before.steps], [...before.cells]]);
-    const copy = seen();
+    const before = stateAfter(start(1100, 'prepare/m1'));
+    const serialize = () => JSON.stringify([before, [...before.steps], [...before.cells]]);
+    const copy = serialize();
     reduce(before, finish(1200, 'prepare/m1'));
-    expect(seen()).toBe(copy);
+    expect(serialize()).toBe(copy);
   });
 
-  it('always has the same counts as counting all steps again', () => {
+  it('keeps the incremental counts equal to a full recount', () => {
     const outcome = fc.constantFrom<Outcome>('satisfied', 'changed', 'skipped', 'failed', 'cancelled');
     const event = fc
       .tuple(fc.nat({ max: 3 }), fc.boolean(), outcome)
-      .map(([i, begin, how]) => (begin ? start(1, steps[i]?.id ?? '') : finish(2, steps[i]?.id ?? '', how)));
+      .map(([i, begin, result]) => (begin ? start(1, steps[i]?.id ?? '') : finish(2, steps[i]?.id ?? '', result)));
     fc.assert(
       fc.property(fc.array(event), (events) => {
-        const state = after(...events);
+        const state = stateAfter(...events);
         const expected = { ...noCounts };
         for (const { status } of state.steps) expected[status] += 1;
         expect(state.counts).toEqual(expected);
@@ -180,7 +182,7 @@ describe('reduce', () => {
 
   it('handles a run with a thousand hosts', () => {
     const many = Array.from({ length: 1000 }, (_, h) => phases.map((phase) => step(phase, `h${h}`))).flat();
-    let state = reduce(initialRunState, { ...began, steps: many });
+    let state = reduce(initialRunState, { ...runStarted, steps: many });
     many.forEach((s, i) => {
       state = reduce(state, start(i, s.id));
       for (let sent = 0; sent < 5; sent++) state = reduce(state, { at: i, type: 'step-progress', step: s.id, sent, total: 5 });
@@ -200,8 +202,8 @@ describe('statusOf', () => {
     [{ satisfied: 2, changed: 1 }, 'changed'],
     [{ cancelled: 1, changed: 1 }, 'cancelled'],
     [{ failed: 1, cancelled: 1, running: 1 }, 'failed'],
-  ])('summarises %j as %s', (of, status) => {
-    expect(statusOf({ ...noCounts, ...of })).toBe(status);
+  ])('summarises %j as %s', (partialCounts, status) => {
+    expect(statusOf({ ...noCounts, ...partialCounts })).toBe(status);
   });
 });
 
@@ -211,7 +213,7 @@ describe('the schema of events', () => {
   });
 
   it('accepts valid events unchanged and refuses others', () => {
-    for (const event of [began, start(1, 'a'), finish(2, 'a')])
+    for (const event of [runStarted, start(1, 'a'), finish(2, 'a')])
       expect(runEvent.parse(JSON.parse(JSON.stringify(event)))).toEqual(event);
     const problems = [{ code: 'constructor', params: {} }];
     expect(runEvent.safeParse({ ...finish(2, 'a'), problems }).success).toBe(false);
@@ -219,17 +221,17 @@ describe('the schema of events', () => {
   });
 });
 
-it('clean-up steps join a run without changing what its other steps have done', () => {
+it('adds clean-up steps to a run without changing the state of its other steps', () => {
   const summary = (title: string, phase: 'etcd' | 'power', host: string) => ({ id: `${title}/${host}`, title, phase, host });
   const work = summary('work', 'power', 'm1');
   const added = [summary('undo', 'power', 'm1'), summary('undo', 'etcd', 'm2')];
-  const happened: RunEvent[] = [
+  const stepEvents: RunEvent[] = [
     { at: 1, type: 'step-started', step: work.id },
     { at: 2, type: 'step-finished', step: work.id, outcome: 'failed', problems: [] },
   ];
   const start = (steps: (typeof work)[]): RunEvent => ({ at: 0, type: 'run-started', run: 'r', cluster: 'c', steps });
-  const late: RunEvent[] = [start([work]), ...happened, { at: 2, type: 'cleanup-started', steps: added }];
-  const [joined, planned] = [late, [start([work, ...added]), ...happened]].map((events) => {
+  const late: RunEvent[] = [start([work]), ...stepEvents, { at: 2, type: 'cleanup-started', steps: added }];
+  const [joined, planned] = [late, [start([work, ...added]), ...stepEvents]].map((events) => {
     const state = events.reduce(reduce, initialRunState);
     return { ...state, steps: [...state.steps], cells: [...state.cells] };
   });

@@ -14,7 +14,7 @@ export function reduce(state: RunState, event: RunEvent): RunState {
   switch (event.type) {
     case 'run-started':
       return {
-        ...laidOut(event.steps),
+        ...buildInitialState(event.steps),
         status: 'running',
         run: event.run,
         cluster: event.cluster,
@@ -26,34 +26,39 @@ export function reduce(state: RunState, event: RunEvent): RunState {
     case 'cleanup-started':
       return { ...withSteps(state, event.steps), at };
     case 'step-started':
-      return onStep(state, at, event.step, (step) => ({ ...step, status: 'running', startedAt: at, since: at }));
+      return updateStep(state, at, event.step, (step) => ({ ...step, status: 'running', startedAt: at, since: at }));
     case 'step-progress': {
       const { sent, total } = event;
-      return onStep(state, at, event.step, (step) => ({ ...step, progress: { sent, total } }));
+      return updateStep(state, at, event.step, (step) => ({ ...step, progress: { sent, total } }));
     }
     case 'resource-changing':
-      return onStep(state, at, event.step, (step) => ({ ...step, changing: event.what, waitingFor: undefined, since: at }));
+      return updateStep(state, at, event.step, (step) => ({ ...step, changing: event.what, waitingFor: undefined, since: at }));
     case 'resource-changed':
-      return onStep(state, at, event.step, (step) => ({ ...step, changing: undefined, changed: step.changed + 1, since: at }));
+      return updateStep(state, at, event.step, (step) => ({
+        ...step,
+        changing: undefined,
+        changed: step.changed + 1,
+        since: at,
+      }));
     case 'step-output':
-      return onStep(state, at, event.step, (step) => ({ ...step, lastOutput: event.line }));
+      return updateStep(state, at, event.step, (step) => ({ ...step, lastOutput: event.line }));
     case 'step-waiting':
-      return onStep(state, at, event.step, (step) => ({
+      return updateStep(state, at, event.step, (step) => ({
         ...step,
         waitingFor: event.what,
         since: step.waitingFor === event.what ? step.since : at,
       }));
     case 'fault-injected':
-      return onStep(state, at, event.step, (step) => step);
+      return updateStep(state, at, event.step, (step) => step);
     case 'fault-measured':
       return { ...state, at, faults: [...(state.faults ?? []), event.result] };
     case 'step-skipped': {
       const { by, decided } = event;
-      return onStep(state, at, event.step, (step) => ({ ...step, skip: { by, at: decided } }));
+      return updateStep(state, at, event.step, (step) => ({ ...step, skip: { by, at: decided } }));
     }
     case 'step-finished': {
       const { outcome, problems } = event;
-      const next = onStep(state, at, event.step, (step) => ({
+      const next = updateStep(state, at, event.step, (step) => ({
         ...step,
         status: outcome,
         finishedAt: at,
@@ -66,24 +71,24 @@ export function reduce(state: RunState, event: RunEvent): RunState {
     }
     case 'run-finished': {
       const { availability } = event;
-      const problems = [...state.problems, ...notAmong(state.problems, event.problems)];
+      const problems = [...state.problems, ...excludeKnown(state.problems, event.problems)];
       return { ...state, status: event.outcome, finishedAt: at, at, problems, ...(availability && { availability }) };
     }
   }
 }
 
-function laidOut(summaries: readonly StepSummary[]): RunState {
+function buildInitialState(summaries: readonly StepSummary[]): RunState {
   const hosts = [...new Set(summaries.map((step) => step.host))];
   const present = new Set(summaries.map((step) => step.phase));
-  const ordered = phases.filter((phase) => present.has(phase));
+  const usedPhases = phases.filter((phase) => present.has(phase));
   const hostIndex = new Map(hosts.map((host, index) => [host, index]));
-  const waiting = ordered.map(() => hosts.map(() => 0));
+  const waiting = usedPhases.map(() => hosts.map(() => 0));
   for (const { phase, host } of summaries) {
-    const row = waiting[ordered.indexOf(phase)];
+    const row = waiting[usedPhases.indexOf(phase)];
     const column = hostIndex.get(host) ?? 0;
     if (row !== undefined) row[column] = (row[column] ?? 0) + 1;
   }
-  const cells = ordered.flatMap((phase, p) =>
+  const cells = usedPhases.flatMap((phase, p) =>
     hosts.map((host, h): Cell => ({ phase, host, counts: { ...noCounts, waiting: waiting[p]?.[h] ?? 0 } })),
   );
   return {
@@ -91,7 +96,7 @@ function laidOut(summaries: readonly StepSummary[]): RunState {
     steps: Vector.from(summaries.map((step): StepState => ({ ...step, status: 'waiting', changed: 0, problems: [] }))),
     stepIndex: new Map(summaries.map((step, index) => [step.id, index])),
     cellIndex: new Map(cells.map(({ phase, host }, index) => [cellKey(phase, host), index])),
-    phases: ordered,
+    phases: usedPhases,
     hosts,
     cells: Vector.from(cells),
     counts: { ...noCounts, waiting: summaries.length },
@@ -100,13 +105,13 @@ function laidOut(summaries: readonly StepSummary[]): RunState {
 
 /** Adds waiting steps to a run. */
 function withSteps(state: RunState, added: readonly StepSummary[]): RunState {
-  const { steps, stepIndex, cells, cellIndex, phases, hosts } = laidOut([...state.steps, ...added]);
+  const { steps, stepIndex, cells, cellIndex, phases, hosts } = buildInitialState([...state.steps, ...added]);
   const merged = [...cells].map((cell): Cell => {
     const index = state.cellIndex.get(cellKey(cell.phase, cell.host));
     const before = index === undefined ? undefined : state.cells.get(index);
-    const more = added.filter(({ phase, host }) => phase === cell.phase && host === cell.host).length;
-    if (before === undefined || more === 0) return before ?? cell;
-    return { ...before, counts: { ...before.counts, waiting: before.counts.waiting + more }, finishedAt: undefined };
+    const addedCount = added.filter(({ phase, host }) => phase === cell.phase && host === cell.host).length;
+    if (before === undefined || addedCount === 0) return before ?? cell;
+    return { ...before, counts: { ...before.counts, waiting: before.counts.waiting + addedCount }, finishedAt: undefined };
   });
   return {
     ...state,
@@ -119,38 +124,38 @@ function withSteps(state: RunState, added: readonly StepSummary[]): RunState {
 
 const cellKey = (phase: string, host: string) => `${phase}/${host}`;
 
-function onStep(state: RunState, at: number, id: StepId, change: (step: StepState) => StepState): RunState {
+function updateStep(state: RunState, at: number, id: StepId, change: (step: StepState) => StepState): RunState {
   const index = state.stepIndex.get(id);
   const before = index === undefined ? undefined : state.steps.get(index);
   if (index === undefined || before === undefined) return { ...state, at };
   const after = { ...change(before), heardAt: at };
   const next = { ...state, at, steps: state.steps.with(index, after) };
-  return before.status === after.status ? next : moved(next, before, after);
+  return before.status === after.status ? next : applyStatusChange(next, before, after);
 }
 
 /** Updates the counts, the matrix and the list of running steps after a step's status changed. */
-function moved(state: RunState, before: StepState, after: StepState): RunState {
+function applyStatusChange(state: RunState, before: StepState, after: StepState): RunState {
   const { at, cells } = state;
-  const counts = recounted(state.counts, before.status, after.status);
+  const counts = moveCount(state.counts, before.status, after.status);
   const others = before.status === 'running' ? state.running.filter((id) => id !== after.id) : state.running;
   const running = after.status === 'running' ? [...others, after.id] : others;
   const cellIndex = state.cellIndex.get(cellKey(after.phase, after.host));
   const cell = cellIndex === undefined ? undefined : cells.get(cellIndex);
   if (cellIndex === undefined || cell === undefined) return { ...state, counts, running };
-  const ofCell = recounted(cell.counts, before.status, after.status);
-  const finishedAt = ofCell.waiting === 0 && ofCell.running === 0 ? at : undefined;
-  const changed = { ...cell, counts: ofCell, startedAt: cell.startedAt ?? at, finishedAt };
+  const cellCounts = moveCount(cell.counts, before.status, after.status);
+  const finishedAt = cellCounts.waiting === 0 && cellCounts.running === 0 ? at : undefined;
+  const changed = { ...cell, counts: cellCounts, startedAt: cell.startedAt ?? at, finishedAt };
   return { ...state, counts, running, cells: cells.with(cellIndex, changed) };
 }
 
-const recounted = (counts: Counts, from: StepStatus, to: StepStatus): Counts => ({
+const moveCount = (counts: Counts, from: StepStatus, to: StepStatus): Counts => ({
   ...counts,
   [from]: counts[from] - 1,
   [to]: counts[to] + 1,
 });
 
 /** The last event of a run may repeat problems of its steps. */
-function notAmong(known: readonly Problem[], more: readonly Problem[]): readonly Problem[] {
-  const seen = new Set(known.map((p) => JSON.stringify([p.code, p.host, p.params])));
-  return more.filter((p) => !seen.has(JSON.stringify([p.code, p.host, p.params])));
+function excludeKnown(known: readonly Problem[], candidates: readonly Problem[]): readonly Problem[] {
+  const knownKeys = new Set(known.map((p) => JSON.stringify([p.code, p.host, p.params])));
+  return candidates.filter((p) => !knownKeys.has(JSON.stringify([p.code, p.host, p.params])));
 }

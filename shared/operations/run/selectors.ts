@@ -16,26 +16,26 @@ export function stepOf(state: RunState, id: string): StepState | undefined {
 export const cellAt = ({ cells, hosts }: Pick<RunState, 'cells' | 'hosts'>, phase: number, host: number): Cell | undefined =>
   cells.get(phase * hosts.length + host);
 
-const places = new WeakMap<RunState['stepIndex'], ReadonlyMap<string, readonly number[]>>();
+const cellStepIndexes = new WeakMap<RunState['stepIndex'], ReadonlyMap<string, readonly number[]>>();
 
 /** The steps of a phase on a host, in the order of the plan. The index is built once for each run. */
 export function stepsOf(state: Pick<RunState, 'steps' | 'stepIndex'>, phase: Phase, host: string): StepState[] {
   const { steps, stepIndex } = state;
-  const known = places.get(stepIndex) ?? placed(steps);
-  places.set(stepIndex, known);
-  return (known.get(`${phase}/${host}`) ?? []).flatMap((index) => steps.get(index) ?? []);
+  const byCell = cellStepIndexes.get(stepIndex) ?? indexStepsByCell(steps);
+  cellStepIndexes.set(stepIndex, byCell);
+  return (byCell.get(`${phase}/${host}`) ?? []).flatMap((index) => steps.get(index) ?? []);
 }
 
-function placed(steps: RunState['steps']): ReadonlyMap<string, readonly number[]> {
-  const found = new Map<string, number[]>();
+function indexStepsByCell(steps: RunState['steps']): ReadonlyMap<string, readonly number[]> {
+  const byCell = new Map<string, number[]>();
   let index = 0;
   for (const { phase, host } of steps) {
-    const held = found.get(`${phase}/${host}`);
-    if (held) held.push(index);
-    else found.set(`${phase}/${host}`, [index]);
+    const indexes = byCell.get(`${phase}/${host}`);
+    if (indexes) indexes.push(index);
+    else byCell.set(`${phase}/${host}`, [index]);
     index += 1;
   }
-  return found;
+  return byCell;
 }
 
 /** The number of steps with each status, the number of finished steps, and the total. */
@@ -46,8 +46,8 @@ export const counts = (state: RunState): Counts & { readonly done: number; reado
 });
 
 /** How long a run, a step or a cell has taken until `at` or until it ended, in ms; 0 if it has not started. */
-export const elapsed = (of: { startedAt?: number | undefined; finishedAt?: number | undefined }, at: number): number =>
-  of.startedAt === undefined ? 0 : Math.max(0, (of.finishedAt ?? at) - of.startedAt);
+export const elapsed = (span: { startedAt?: number | undefined; finishedAt?: number | undefined }, at: number): number =>
+  span.startedAt === undefined ? 0 : Math.max(0, (span.finishedAt ?? at) - span.startedAt);
 
 /** The step that failed with a problem in the run's list; undefined for problems of the run itself. */
 export function stepOfProblem({ steps }: Pick<RunState, 'steps'>, problem: Problem): StepState | undefined {
@@ -64,12 +64,12 @@ export const skippedSteps = ({ steps, counts }: Pick<RunState, 'steps' | 'counts
   counts.skipped === 0 ? [] : [...steps].filter((step) => step.status === 'skipped');
 
 /** One status for several steps: the worst of them; `running` while only some have finished. */
-export function statusOf(of: Counts): StepStatus {
-  if (of.failed > 0) return 'failed';
-  if (of.cancelled > 0) return 'cancelled';
-  const done = of.satisfied + of.changed + of.skipped;
-  if (of.running > 0 || (done > 0 && of.waiting > 0)) return 'running';
-  if (of.waiting > 0 || done === 0) return 'waiting';
-  if (of.skipped > 0) return 'skipped';
-  return of.changed > 0 ? 'changed' : 'satisfied';
+export function statusOf(totals: Counts): StepStatus {
+  if (totals.failed > 0) return 'failed';
+  if (totals.cancelled > 0) return 'cancelled';
+  const done = totals.satisfied + totals.changed + totals.skipped;
+  if (totals.running > 0 || (done > 0 && totals.waiting > 0)) return 'running';
+  if (totals.waiting > 0 || done === 0) return 'waiting';
+  if (totals.skipped > 0) return 'skipped';
+  return totals.changed > 0 ? 'changed' : 'satisfied';
 }

@@ -13,22 +13,22 @@ export interface Skip {
 export const titleIn = (step: StepId): string => step.slice(0, step.indexOf('/'));
 
 /**
- * The skipped steps of a plan by their ids: those that somebody decided to skip, and the tests of these. Decisions about steps
- * that are not in the plan or must not be skipped are ignored.
+ * Returns the skipped steps of a plan by id: those that the operator chose to skip, and their health checks. Decisions about
+ * steps that are not in the plan or must not be skipped are ignored.
  * @param steps in the order of the plan
  */
-export function skipsIn(steps: readonly Step[], decided: readonly Skip[]): ReadonlyMap<StepId, Skip> {
-  const asked = new Map(decided.map((skip) => [skip.step, skip]));
+export function skipsIn(steps: readonly Step[], decisions: readonly Skip[]): ReadonlyMap<StepId, Skip> {
+  const requested = new Map(decisions.map((skip) => [skip.step, skip]));
   const skips = new Map<StepId, Skip>();
-  const works = new Set<StepId>();
+  const skippedWork = new Set<StepId>();
   for (const step of steps) {
     if (!step.skippable) continue;
     const isHealthCheck = step.phase === 'verify';
-    const proven = isHealthCheck ? step.needs.find((need) => works.has(need)) : undefined;
-    const why = asked.get(step.id) ?? (proven === undefined ? undefined : skips.get(proven));
-    if (why === undefined) continue;
-    skips.set(step.id, { ...why, step: step.id });
-    if (!isHealthCheck) works.add(step.id);
+    const checkedStep = isHealthCheck ? step.needs.find((need) => skippedWork.has(need)) : undefined;
+    const decision = requested.get(step.id) ?? (checkedStep === undefined ? undefined : skips.get(checkedStep));
+    if (decision === undefined) continue;
+    skips.set(step.id, { ...decision, step: step.id });
+    if (!isHealthCheck) skippedWork.add(step.id);
   }
   return skips;
 }

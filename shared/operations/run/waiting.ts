@@ -6,7 +6,7 @@ export const waitingFor = (unmet: readonly string[]): string => unmet.slice(0, 5
 
 const separator = { en: ', ', zh: '、' } as const;
 
-/** What a step waits for, in words; output of programs is shown unchanged. */
+/** Localises what a step waits for; command output is shown unchanged. */
 export const waitingWords = (what: string, language: Language): string =>
   what
     .split('\n')

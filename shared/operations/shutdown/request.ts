@@ -1,9 +1,9 @@
 import { z } from 'zod';
 
-/** The whole cluster is stopped. */
+/** Shuts down the whole cluster. */
 export const shutDownRequest = z.object({
   operation: z.literal('shut-down'),
-  /** Its hosts are switched off too. */
+  /** Powers the hosts off too. */
   powerOff: z.boolean().optional(),
 });
 export type ShutDownRequest = z.infer<typeof shutDownRequest>;

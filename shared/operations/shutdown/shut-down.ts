@@ -15,68 +15,73 @@ import type { FoundCluster, Planner } from '../operation.ts';
 import type { ShutDownRequest } from './request.ts';
 
 /**
- * A whole cluster stops: workloads first, then the control plane, then etcd, then the hosts. No node is cordoned or drained, and every unit stays
- * enabled, so that the cluster comes back by itself however its hosts are started (docs/decisions/shutting-down.md).
+ * Stops a whole cluster: workloads first, then the control plane, then etcd, then the hosts. No node is cordoned or drained, and
+ * every unit stays enabled, so that the cluster comes back automatically when its hosts boot (docs/decisions/shutting-down.md).
  */
 export const shutDown: Planner<ShutDownRequest> = {
   plan: (cluster, { powerOff = false }) => ({
     refused: [],
     warnings: [...cluster.away.map(({ name }) => problem('shut-down.unreached', {}, { host: name })), ...emptiedIn(cluster)],
-    steps: stepsOf(cluster, powerOff),
+    steps: buildSteps(cluster, powerOff),
     backup: 'if-possible',
     after: (record) => record,
   }),
 };
 
 // without its kubelet no container starts again
-const noKubelet = ({ layout }: SiteNode): Resource => ({ kind: 'stopped', unit: layout.kubeletUnit });
+const stopKubelet = ({ layout }: SiteNode): Resource => ({ kind: 'stopped', unit: layout.kubeletUnit });
 
-function stepsOf(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
+function buildSteps(cluster: FoundCluster, powerOff: boolean): StepDraft[] {
   const { spec, nodes, masters, first } = withoutEmptied(cluster);
   const isStacked = spec.etcd.topology === 'stacked';
-  const each = (
+  const stepsOn = (
     kind: StepKind,
-    on: readonly SiteNode[],
+    targets: readonly SiteNode[],
     before: readonly StepDraft[],
-    resourcesOf: (node: SiteNode) => readonly Resource[],
+    buildResources: (node: SiteNode) => readonly Resource[],
   ) =>
-    on.map((node): StepDraft => ({
-      ...{ phase: 'power', kind, node, resources: resourcesOf(node) },
+    targets.map((node): StepDraft => ({
+      ...{ phase: 'power', kind, node, resources: buildResources(node) },
       needs: before.map((step) => stepId(step.kind, step.node)),
     }));
 
-  // workloads need DNS, the pod network and their volumes' drivers until they have ended
+  // workloads need DNS, the pod network and their volume drivers until they have stopped
   const system = ['kube-system', ...networkOf(spec.network.plugin).namespaces].map((namespace) => ({ namespace }));
-  const workloads = each(power.stopWorkloads, nodes, [], (node) => [noKubelet(node), { kind: 'no-containers', but: system }]);
+  const workloads = stepsOn(power.stopWorkloads, nodes, [], (node) => [
+    stopKubelet(node),
+    { kind: 'no-containers', but: system },
+  ]);
   const etcd = isStacked ? [{ namespace: 'kube-system', container: 'etcd' }] : [];
-  const systemPods = each(power.stopSystemPods, nodes, workloads, (node) => [
-    noKubelet(node),
+  const systemPods = stepsOn(power.stopSystemPods, nodes, workloads, (node) => [
+    stopKubelet(node),
     { kind: 'no-containers', but: etcd },
   ]);
-  const level = isWhole(cluster)
-    ? each(power.etcdLevel, [first], systemPods, ({ layout }) => [
+  const etcdConsistencyCheck = hasAllEtcdMembers(cluster)
+    ? stepsOn(power.etcdLevel, [first], systemPods, ({ layout }) => [
         healthCheck({ name: 'etcd-agrees', pki: etcdClientPkiOf(spec, layout) }, 60),
       ]).map((step): StepDraft => ({ ...step, phase: 'verify', risk: 'read-only' }))
     : [];
-  const members = each(power.stopEtcd, masters, [...systemPods, ...level], ({ layout }) => [
+  const etcdStops = stepsOn(power.stopEtcd, masters, [...systemPods, ...etcdConsistencyCheck], ({ layout }) => [
     isStacked ? { kind: 'no-containers', but: [] } : { kind: 'stopped', unit: layout.etcdUnit },
   ]);
-  const hosts = powerOff ? each(power.powerOff, cluster.nodes, [...systemPods, ...members], () => [off]) : [];
-  return [...workloads, ...systemPods, ...level, ...members, ...hosts];
+  const powerOffs = powerOff
+    ? stepsOn(power.powerOff, cluster.nodes, [...systemPods, ...etcdStops], () => [schedulePowerOff])
+    : [];
+  return [...workloads, ...systemPods, ...etcdConsistencyCheck, ...etcdStops, ...powerOffs];
 }
 
 /**
- * Whether every member of etcd is there to be compared. Nobody writes any more then: whichever master does not survive the time without power,
- * the others have all that it had.
+ * Whether all etcd members are serving, so that their data can be compared. If they agree after writes have stopped, no data is
+ * lost when a master does not come back.
  */
-const isWhole = ({ record, observed }: FoundCluster): boolean =>
+const hasAllEtcdMembers = ({ record, observed }: FoundCluster): boolean =>
   record.nodes
     .filter(({ master }) => master)
     .every(({ name }) => isServing(observed.hosts.find(({ host }) => host === name)?.etcd));
 
 const timer = 'barque-power-off';
-/** In a minute, as shutdown(8) does it: by then the run has ended, also one that is done from one of these hosts. */
-const off: CommandResource = {
+/** Powers off after a minute, like shutdown(8). By then the run has ended, even if Barque runs on one of these hosts. */
+const schedulePowerOff: CommandResource = {
   kind: 'command',
   unit: 'schedule-power-off',
   argv: [

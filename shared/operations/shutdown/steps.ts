@@ -4,7 +4,7 @@ export const stopWorkloads: StepKind = {
   title: 'stop-workloads',
   words: { en: 'stop the workloads', zh: '停止业务 Pod' },
   without: {
-    en: 'What still runs on the host is ended with the host, maybe before it has saved its data.',
+    en: 'Pods that still run are killed when the host powers off, maybe before they have saved their data.',
     zh: '仍在运行的 Pod 会随主机关机一起终止，可能来不及保存数据。',
   },
 };
@@ -13,7 +13,7 @@ export const stopSystemPods: StepKind = {
   title: 'stop-system-pods',
   words: { en: 'stop the control plane and the system pods', zh: '停止控制平面和系统 Pod' },
   without: {
-    en: 'Pods of Kubernetes itself go on running until the host is switched off.',
+    en: 'System pods keep running until the host is switched off.',
     zh: 'Kubernetes 自身的 Pod 会继续运行，直到主机关机。',
   },
 };

@@ -9,7 +9,7 @@ export const startProblems = {
       found: 'no connection',
       expected: 'a host that is on',
       remedies: [
-        'Switch it on: what it had starts by itself',
+        'Switch it on: its services start automatically',
         {
           cli: 'Then run barque start again, which tests the whole cluster',
           window: 'Then start the cluster again, which tests all of it',

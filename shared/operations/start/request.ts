@@ -1,5 +1,5 @@
 import { z } from 'zod';
 
-/** A cluster that was stopped starts again. */
+/** Starts a cluster that was shut down. */
 export const startRequest = z.object({ operation: z.literal('start') });
 export type StartRequest = z.infer<typeof startRequest>;

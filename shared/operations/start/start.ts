@@ -12,8 +12,8 @@ import type { StartRequest } from './request.ts';
 import { startNode } from './steps.ts';
 
 /**
- * A cluster starts, or is seen to have started by itself. All hosts at once: a member of etcd waits for a majority, an API server for its member,
- * and a kubelet for an API server.
+ * Starts a cluster, or verifies that it has started on boot. All hosts start at once: an etcd member waits for the quorum, an API
+ * server for its member, and a kubelet for an API server.
  */
 export const start: Planner<StartRequest> = {
   awaitsHosts: true,
@@ -24,7 +24,7 @@ export const start: Planner<StartRequest> = {
       phase: 'power',
       kind: startNode,
       node,
-      resources: resourcesOf(cluster, node),
+      resources: buildResources(cluster, node),
     }));
     return {
       refused: [],
@@ -35,11 +35,11 @@ export const start: Planner<StartRequest> = {
   },
 };
 
-function resourcesOf(cluster: FoundCluster, node: SiteNode): Resource[] {
+function buildResources(cluster: FoundCluster, node: SiteNode): Resource[] {
   const { spec, masters } = cluster;
   const serves = kubeletServing(spec, node.layout);
   return [
-    // a member that runs is left alone, also if its files are newer: all of them would restart at once
+    // a running member is not restarted even if its files are newer, because all members would restart at once
     ...(node.master && spec.etcd.topology === 'external' ? [{ ...etcdService({ spec, masters }, node), watch: [] }] : []),
     { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
     ...(node.master ? [healthCheck({ name: 'api-servers-ready', servers: [api(cluster, node)] }, 300)] : []),

@@ -22,16 +22,16 @@ import { systemWorkloads } from '../planner/verify.ts';
 import * as kinds from './steps.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 
-/** The two add-ons of kubeadm. Each has a container of its name. */
+/** The two add-ons of kubeadm. Each has a container with the add-on's name. */
 const systemPods = {
   'kube-proxy': { object: 'daemonset/kube-proxy', repository: repositories.proxy },
   coredns: { object: 'deployment/coredns', repository: repositories.coredns },
 } as const;
 type SystemPod = keyof typeof systemPods;
 
-const inSystem = [...kubectl(layout), '-n', 'kube-system'];
+const kubeSystemKubectl = [...kubectl(layout), '-n', 'kube-system'];
 const objectQuery = (name: SystemPod): string[] => [
-  ...inSystem,
+  ...kubeSystemKubectl,
   'get',
   systemPods[name].object,
   '--ignore-not-found',
@@ -49,41 +49,48 @@ const container = z.object({
 });
 const workload = z.object({ spec: z.object({ template: z.object({ spec: z.object({ containers: z.array(container) }) }) }) });
 
-/** What is to be done about one of them. */
+/** The planned image change of one of these add-ons. */
 interface ImageChange {
-  /** Absent if it stays as it is. */
+  /** The new image; absent if the add-on is not changed. */
   readonly image?: string;
-  /** The present container; absent if the API has not told. */
+  /** The current container; absent if the query failed. */
   readonly found?: z.infer<typeof container> | undefined;
   readonly warning?: Problem;
 }
 
-/** One that the site has deleted, or has given a newer image or one of its own, is left alone. */
-function imageChange({ spec, bundle, first }: Site, name: SystemPod, answerTo: AnswerTo): ImageChange {
+/** An add-on is left alone if the operator has deleted it, or has set a newer or a custom image. */
+function planImageChange({ spec, bundle, first }: Site, name: SystemPod, answerTo: AnswerTo): ImageChange {
   const { object, repository } = systemPods[name];
   const { status, output } = answerTo({ host: first.name, argv: objectQuery(name) });
   if (!addOnsOf(spec).includes(object) || (status === 0 && output.trim() === '')) return {};
   const { name: image } = imageOf(bundle, archOf(first), repository);
   const containers = workload.safeParse(jsonIn(output)).data?.spec.template.spec.containers ?? [];
   if (containers.length === 0) return { image };
-  const found = containers.find((one) => one.name === name);
-  const versionOf = (reference: string): string | undefined =>
+  const current = containers.find((one) => one.name === name);
+  const parseImageVersion = (reference: string): string | undefined =>
     reference.startsWith(`${repository}:`) ? versionIn(reference.slice(repository.length + 1)) : undefined;
-  const [runs, wanted] = [versionOf(found?.image ?? ''), versionOf(image)];
-  if (found?.image === image || (runs !== undefined && compareVersions(runs, wanted ?? runs) <= 0)) return { image, found };
+  const [runningVersion, targetVersion] = [parseImageVersion(current?.image ?? ''), parseImageVersion(image)];
+  if (
+    current?.image === image ||
+    (runningVersion !== undefined && compareVersions(runningVersion, targetVersion ?? runningVersion) <= 0)
+  )
+    return { image, found: current };
   return {
     warning: problem('upgrade.own-image', {
       name,
-      images: (found ? [found] : containers).map((one) => one.image),
+      images: (current ? [current] : containers).map((one) => one.image),
       bundled: image,
     }),
   };
 }
 
 export const keptImages = (site: Site, answerTo: AnswerTo): Problem[] =>
-  (['kube-proxy', 'coredns'] as const).flatMap((name) => imageChange(site, name, answerTo).warning ?? []);
+  (['kube-proxy', 'coredns'] as const).flatMap((name) => planImageChange(site, name, answerTo).warning ?? []);
 
-/** The registry on the masters, then what runs in pods: kube-proxy, CoreDNS, the pod network, the endpoint, and the add-ons. Each is rolled out before the next. */
+/**
+ * Upgrades the registry on the masters, then kube-proxy, CoreDNS, the pod network, the endpoint and the other add-ons. Each is
+ * rolled out before the next.
+ */
 export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
   const { spec, first, nodes } = site;
   const namespaces = ['kube-system', ...networkOf(spec.network.plugin).namespaces];
@@ -99,9 +106,9 @@ export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
       },
     ],
   });
-  const ofRegistries = registryChoices.flatMap(({ steps }) => steps);
+  const registryStepKinds = registryChoices.flatMap(({ steps }) => steps);
   const addOns = addOnSteps(site);
-  const registry = spec.registry?.kind === 'cluster' ? addOns.filter(({ kind }) => ofRegistries.includes(kind)) : [];
+  const registry = spec.registry?.kind === 'cluster' ? addOns.filter(({ kind }) => registryStepKinds.includes(kind)) : [];
   return [
     // its key pair is in place, and this workspace may not have the keys
     {
@@ -110,49 +117,51 @@ export function addOnStages(site: Site, answerTo: AnswerTo): Stage[] {
         resources: step.resources.filter((one) => one.kind !== 'file' || !one.unlessPresent),
       })),
     },
-    proxyStage(site, imageChange(site, 'kube-proxy', answerTo)),
+    proxyStage(site, planImageChange(site, 'kube-proxy', answerTo)),
     rollOut('kube-proxy'),
-    dnsStage(site, imageChange(site, 'coredns', answerTo)),
+    dnsStage(site, planImageChange(site, 'coredns', answerTo)),
     { steps: network(site) },
     rollOut(spec.network.plugin.kind),
     { steps: changedEndpoint(site, nodes, []) },
-    { steps: addOns.filter(({ kind }) => !ofRegistries.includes(kind)) },
+    { steps: addOns.filter(({ kind }) => !registryStepKinds.includes(kind)) },
   ];
 }
 
-/** A strategic merge patch of one container, so all else that the site has changed stays. */
-function imageSet(name: SystemPod, image: string, more: JsonObject = {}): CommandResource {
+/** Sets the image with a strategic merge patch of one container, which preserves the operator's other changes. */
+function setImage(name: SystemPod, image: string, extraFields: JsonObject = {}): CommandResource {
   const { object } = systemPods[name];
-  const patch = { spec: { template: { spec: { containers: [{ name, image, ...more }] } } } };
+  const patch = { spec: { template: { spec: { containers: [{ name, image, ...extraFields }] } } } };
   return {
     kind: 'command',
     unit: 'upgrade-add-on',
-    argv: [...inSystem, 'patch', ...object.split('/'), `--patch=${JSON.stringify(patch)}`],
-    done: [...inSystem, 'get', object, '-o', `jsonpath={.spec.template.spec.containers[?(@.name=="${name}")].image}`],
+    argv: [...kubeSystemKubectl, 'patch', ...object.split('/'), `--patch=${JSON.stringify(patch)}`],
+    done: [...kubeSystemKubectl, 'get', object, '-o', `jsonpath={.spec.template.spec.containers[?(@.name=="${name}")].image}`],
     donePrints: image,
     timeoutSeconds: 120,
     undo: 'none-needed',
   };
 }
 
-function proxyStage({ spec, first }: Site, { image, found }: ImageChange): Stage {
+function proxyStage({ spec, first }: Site, { image, found: current }: ImageChange): Stage {
   if (image === undefined) return { steps: [] };
-  const hasOwnResources = Object.keys(found?.resources ?? {}).length > 0;
-  const resources = [imageSet('kube-proxy', image, hasOwnResources ? {} : kubeProxyResources(spec))];
+  const hasOwnResources = Object.keys(current?.resources ?? {}).length > 0;
+  const resources = [setImage('kube-proxy', image, hasOwnResources ? {} : kubeProxyResources(spec))];
   return { steps: [{ phase: 'add-ons', kind: kinds.upgradeAddOns, node: first, resources }] };
 }
 
-/** Only the new CoreDNS can tell whether it accepts the site's Corefile. If it does not become Ready, the previous image comes back. */
-function dnsStage({ first: node }: Site, { image, found }: ImageChange): Stage {
+/**
+ * Only starting the new CoreDNS shows whether it accepts the cluster's Corefile. If it does not become Ready, it is rolled back.
+ */
+function dnsStage({ first: node }: Site, { image, found: current }: ImageChange): Stage {
   if (image === undefined) return { steps: [] };
-  const [set, checked] = [stepId(kinds.upgradeAddOns, node), stepId(rolledOut, node)];
+  const [setImageId, rolloutCheckId] = [stepId(kinds.upgradeAddOns, node), stepId(rolledOut, node)];
   const check = healthCheck({ name: 'dns-rolled-out' }, 240);
-  const previous = found?.image ?? image;
+  const previous = current?.image ?? image;
   return {
     label: 'coredns',
     steps: [
-      { phase: 'add-ons', kind: kinds.upgradeAddOns, node, resources: [imageSet('coredns', image)] },
-      { phase: 'verify', kind: rolledOut, node, needs: [set], risk: 'read-only', resources: [check] },
+      { phase: 'add-ons', kind: kinds.upgradeAddOns, node, resources: [setImage('coredns', image)] },
+      { phase: 'verify', kind: rolledOut, node, needs: [setImageId], risk: 'read-only', resources: [check] },
     ],
     cleanup:
       previous === image
@@ -162,10 +171,10 @@ function dnsStage({ first: node }: Site, { image, found }: ImageChange): Stage {
               phase: 'add-ons',
               kind: kinds.rollBackDns,
               node,
-              after: set,
-              unless: checked,
+              after: setImageId,
+              unless: rolloutCheckId,
               timeoutSeconds: 60,
-              resources: [imageSet('coredns', previous)],
+              resources: [setImage('coredns', previous)],
             },
           ],
   };

@@ -28,7 +28,10 @@ export const withVersion = (spec: ClusterSpec, version: string): ClusterSpec => 
   kubernetes: { ...spec.kubernetes, version },
 });
 
-/** Beside the node's own kubeadm, which stays until the node's turn: after a rollback everything is as before. */
+/**
+ * Installed next to the node's own kubeadm, which stays until the node is upgraded, so that a rollback leaves everything as
+ * before.
+ */
 export const kubeadmPath = (version: string): string => `${layout.bin}/${versioned('kubeadm', version)}`;
 
 export const kubeadmOf = ({ bundle }: Site, node: SiteNode, version: string): BinaryResource =>
@@ -49,7 +52,7 @@ const hasImage = (pod: string, tag: string): string[] => ['grep', '-q', `/${pod}
  */
 export function controlPlaneStage(target: Site, masters: readonly Installed[], version: string): Stage {
   const site = { ...target, spec: withVersion(target.spec, version) };
-  const behind = masters.filter((master) => isBehind(master, version)).map(({ node }) => node);
+  const outdatedMasters = masters.filter((master) => isBehind(master, version)).map(({ node }) => node);
   const changesMinor = masters.some(({ controlPlane: [oldest = version] }) => minorOf(oldest) < minorOf(version));
   const update = {
     phase: 'control-plane',
@@ -58,23 +61,23 @@ export function controlPlaneStage(target: Site, masters: readonly Installed[], v
     needs: [],
     gated: true,
   } as const;
-  const steps = rollingUpdate(site, behind, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => ({
+  const steps = rollingUpdate(site, outdatedMasters, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => ({
     releasesVip: true,
     changes: [
       patches,
       ...startupProbePatches(site.spec).map((patch): Resource => ({ kind: 'file', mode: 0o644, unlessPresent: true, ...patch })),
       ...hardeningFiles(site),
       { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments(site, node) },
-      ...controlPlanePods.map((pod) => manifestWritten(pod, version)),
-      ...running(site, node),
+      ...controlPlanePods.map((pod) => writeManifest(pod, version)),
+      ...awaitControlPlane(site, node),
       componentsHealthy(site, node),
     ],
     healthChecks: controlPlanePods.map((pod) => ({ kind: 'absent', path: previousOf(pod) })),
   }));
-  return { label: version, steps, cleanup: behind.map((node) => rollback(site, node, version)) };
+  return { label: version, steps, cleanup: outdatedMasters.map((node) => rollback(site, node, version)) };
 }
 
-const running = (site: Site, node: SiteNode): Resource[] => [
+const awaitControlPlane = (site: Site, node: SiteNode): Resource[] => [
   {
     ...staticPods(
       node,
@@ -85,14 +88,17 @@ const running = (site: Site, node: SiteNode): Resource[] => [
   healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
 ];
 
-/** Asks the controller manager and the scheduler themselves, unless the site has moved them: their mirror pods are up to a minute late. */
+/**
+ * Checks the controller manager and the scheduler directly, because their mirror pods lag by up to a minute. Falls back to the
+ * mirror pods if the spec changes their address or port.
+ */
 function componentsHealthy(site: Site, node: SiteNode): Resource {
   const { controllerManager, scheduler } = site.spec.merge.kubeadm.cluster;
   if (/bind-address|secure-port/.test(JSON.stringify([controllerManager, scheduler]))) return nodePodsReady(site, node);
   return healthCheck({ name: 'components-healthy', servers: [10257, 10259].map((port) => `https://127.0.0.1:${port}`) }, 120);
 }
 
-/** Keeps a static pod's manifest for a rollback, and runs the command that writes the one with this tag. */
+/** Saves a static pod's manifest for a rollback, and runs the command that writes the manifest with this image tag. */
 export const manifestReplaced = (pod: string, tag: string, argv: readonly string[]): CommandResource => ({
   kind: 'command',
   unit: unitOf(pod),
@@ -118,7 +124,7 @@ export const manifestRestored = (pod: string, tag: string): CommandResource => (
   undo: 'none-needed',
 });
 
-const manifestWritten = (pod: string, version: string): CommandResource =>
+const writeManifest = (pod: string, version: string): CommandResource =>
   manifestReplaced(pod, `v${version}`, [
     kubeadmPath(version),
     'init',
@@ -130,18 +136,18 @@ const manifestWritten = (pod: string, version: string): CommandResource =>
   ]);
 
 function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
-  const turn = stepId(kinds.upgradeControlPlane, node);
+  const upgradeStepId = stepId(kinds.upgradeControlPlane, node);
   const [recorded = site.spec] = site.formerly;
   const previous = `1.${Math.max(minorOf(recorded.kubernetes.version), minorOf(version) - 1)}.0`;
   return {
-    ...{ phase: 'control-plane', kind: kinds.rollBack, node, after: turn, unless: turn, timeoutSeconds: 480 },
+    ...{ phase: 'control-plane', kind: kinds.rollBack, node, after: upgradeStepId, unless: upgradeStepId, timeoutSeconds: 480 },
     resources: [
       // a cancel leaves a command running
       ...controlPlanePods.map((pod): Resource => ({ kind: 'no-command', unit: unitOf(pod) })),
       // the previous API server may not know their new API versions
       ...hardeningFiles({ ...site, spec: withVersion(site.spec, previous) }),
       ...controlPlanePods.map((pod) => manifestRestored(pod, `v${version}`)),
-      ...running(site, node),
+      ...awaitControlPlane(site, node),
       ...(endpointOf(site.spec.endpoint).aside?.back ?? []),
     ],
   };

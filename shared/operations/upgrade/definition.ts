@@ -5,7 +5,7 @@ import * as steps from './steps.ts';
 
 export const upgradeOperation = clusterOperation(upgradeRequest, {
   planner: async () => (await import('./upgrade.ts')).upgrade,
-  // an interrupted upgrade may leave the only master silent
+  // an interrupted upgrade may leave the only API server unresponsive (`silent`)
   allowedIn: ['standing', 'degraded', 'silent'],
   steps: Object.values(steps),
   resumable: 'until-done',
@@ -14,7 +14,7 @@ export const upgradeOperation = clusterOperation(upgradeRequest, {
   restarts: 'kubelets',
   installsBundle: true,
   usesDraftMerge: true,
-  // one that was refused has changed nothing
+  // a refused upgrade has changed nothing
   leaves: ({ bundle, services = [] }, { hasChangedHosts }) =>
     hasChangedHosts ? { kind: 'upgrade-paused', bundle, services } : undefined,
   titles: {

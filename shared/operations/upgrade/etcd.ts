@@ -22,29 +22,31 @@ import * as kinds from './steps.ts';
 import { stepId } from '../../plan/step-draft.ts';
 import type { CleanupStep } from '../operation.ts';
 
-const isBridge = (site: Site, version: string): boolean => version !== etcdVersionOf(site);
-
-/** The kubeadm that writes a stacked member's manifest. That of the target may no longer know the flags of the earlier etcd. */
-export const kubeadmForEtcd = (site: Site, version: string): string =>
-  (isBridge(site, version) ? kubeadmVersions(site.bundle)[0] : undefined) ?? site.bundle.kubernetes;
-
-export const etcdImageOf = (site: Site, node: SiteNode, version: string): string =>
-  isBridge(site, version) ? etcdImage(version) : imageOf(site.bundle, archOf(node), repositories.etcd).name;
+const isIntermediate = (site: Site, version: string): boolean => version !== etcdVersionOf(site);
 
 /**
- * Brings the members of etcd to one version, in the order of `masters`. A member that is newer stays as it is. One that has the
- * version and does not answer has its turn again, before all others and without waiting for a quorum that needs it.
+ * The kubeadm version that writes a stacked member's manifest. The target's kubeadm may not know the flags of an earlier etcd.
+ */
+export const kubeadmForEtcd = (site: Site, version: string): string =>
+  (isIntermediate(site, version) ? kubeadmVersions(site.bundle)[0] : undefined) ?? site.bundle.kubernetes;
+
+export const etcdImageOf = (site: Site, node: SiteNode, version: string): string =>
+  isIntermediate(site, version) ? etcdImage(version) : imageOf(site.bundle, archOf(node), repositories.etcd).name;
+
+/**
+ * Upgrades the etcd members to one version, in the order of `masters`. A newer member is skipped. A member that has the version
+ * but does not answer is retried first, without waiting for a quorum that depends on it.
  */
 export function etcdStage(site: Site, masters: readonly Installed[], version: string): Stage {
   const failed = masters.filter(({ etcd, isEtcdSilent }) => isEtcdSilent && etcd === version).map(({ node }) => node);
-  const behind = masters.filter(({ etcd }) => etcd === undefined || compareVersions(etcd, version) < 0);
-  const changesMinor = behind.some(({ etcd = version }) => minorOf(etcd) < minorOf(version));
+  const outdated = masters.filter(({ etcd }) => etcd === undefined || compareVersions(etcd, version) < 0);
+  const changesMinor = outdated.some(({ etcd = version }) => minorOf(etcd) < minorOf(version));
   const update = { phase: 'etcd', kind: kinds.upgradeEtcd, back: returnToService, needs: [], gated: true } as const;
-  const nodes = [...failed, ...behind.map(({ node }) => node)];
+  const nodes = [...failed, ...outdated.map(({ node }) => node)];
   const isExternal = site.spec.etcd.topology === 'external';
   const steps = rollingUpdate(site, nodes, { ...update, ...(changesMinor && { risk: 'irreversible' }) }, (node) => {
     const isRetry = failed.includes(node);
-    const changes = isExternal ? external(site, node, version) : stacked(site, node, version, isRetry);
+    const changes = isExternal ? upgradeExternalMember(site, node, version) : upgradeStackedMember(site, node, version, isRetry);
     return {
       releasesVip: !isRetry,
       ...(isRetry ? { changes: [...changes, etcdQuorum(site, node, 120)] } : { etcdChanges: changes }),
@@ -54,8 +56,8 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
       }),
     };
   });
-  // with its last member etcd takes the new minor version as a whole, and no earlier one starts any more
-  const revertible = (changesMinor ? behind.slice(0, -1) : behind).map(({ node }) => node);
+  // once the last member is upgraded, the etcd cluster version changes, and no earlier minor version starts any more
+  const revertible = (changesMinor ? outdated.slice(0, -1) : outdated).map(({ node }) => node);
   const cleanup = (isExternal ? [] : nodes).flatMap((node): CleanupStep[] => [
     ...(revertible.includes(node) ? [rollback(site, node, version)] : []),
     {
@@ -66,22 +68,23 @@ export function etcdStage(site: Site, masters: readonly Installed[], version: st
   return { label: version, steps, cleanup };
 }
 
-const tagOf = (site: Site, node: SiteNode, version: string): string => etcdImageOf(site, node, version).split(':').at(-1) ?? '';
+const etcdImageTag = (site: Site, node: SiteNode, version: string): string =>
+  etcdImageOf(site, node, version).split(':').at(-1) ?? '';
 
-const running = (node: SiteNode): Resource => ({
+const awaitEtcdPod = (node: SiteNode): Resource => ({
   ...staticPods(node, [{ component: 'etcd', watch: [manifestPath(layout, 'etcd')] }]),
   kubeletSeconds,
 });
 
-/** A stacked member whose turn has failed gets its previous manifest back. */
+/** Restores the previous manifest of a stacked member whose upgrade has failed. */
 function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
-  const turn = stepId(kinds.upgradeEtcd, node);
+  const upgradeStepId = stepId(kinds.upgradeEtcd, node);
   return {
-    ...{ phase: 'etcd', kind: kinds.rollBackEtcd, node, after: turn, unless: turn, timeoutSeconds: 240 },
+    ...{ phase: 'etcd', kind: kinds.rollBackEtcd, node, after: upgradeStepId, unless: upgradeStepId, timeoutSeconds: 240 },
     resources: [
       { kind: 'no-command', unit: unitOf('etcd') },
-      manifestRestored('etcd', tagOf(site, node, version)),
-      running(node),
+      manifestRestored('etcd', etcdImageTag(site, node, version)),
+      awaitEtcdPod(node),
     ],
   };
 }
@@ -93,16 +96,16 @@ function rollback(site: Site, node: SiteNode, version: string): CleanupStep {
 const stoppedManifest = `${workDirectory}/stopped.yaml`;
 export const apiServerStarted: Resource = { kind: 'moved', from: stoppedManifest, to: manifestPath(layout, 'kube-apiserver') };
 
-const external = (site: Site, node: SiteNode, version: string): Resource[] => [
-  ...(isBridge(site, version)
+const upgradeExternalMember = (site: Site, node: SiteNode, version: string): Resource[] => [
+  ...(isIntermediate(site, version)
     ? [programAt(site.bundle, archOf(node), versioned(etcdProgram, version), `${layout.bin}/${etcdProgram}`)]
     : [...programs(site.bundle, archOf(node), [etcdProgram, ...etcdToolPrograms]), etcdSettings(site, node)]),
   etcdService(site, node),
 ];
 
 /** @param isRetry its manifest has the version already, and is written again if the settings were corrected */
-function stacked(site: Site, node: SiteNode, version: string, isRetry: boolean): Resource[] {
-  const imageTag = tagOf(site, node, version);
+function upgradeStackedMember(site: Site, node: SiteNode, version: string, isRetry: boolean): Resource[] {
+  const imageTag = etcdImageTag(site, node, version);
   const kubeadm = kubeadmForEtcd(site, version);
   const spec = withClusterSettings(withVersion(site.spec, kubeadm), { etcd: { local: { imageTag } } });
   const documents = stackedEtcdDocuments({ ...site, spec }, node);
@@ -112,8 +115,8 @@ function stacked(site: Site, node: SiteNode, version: string, isRetry: boolean):
     { kind: 'moved', from: manifestPath(layout, 'kube-apiserver'), to: stoppedManifest },
     healthCheck({ name: 'ended', node: node.hostname, components: ['kube-apiserver'] }, 180),
     isRetry ? { ...writtenByKubeadm('etcd', [], documents.path), argv } : manifestReplaced('etcd', imageTag, argv),
-    running(node),
+    awaitEtcdPod(node),
     // the host's tools read the snapshots of this member
-    ...(isBridge(site, version) ? [] : programs(site.bundle, archOf(node), etcdToolPrograms)),
+    ...(isIntermediate(site, version) ? [] : programs(site.bundle, archOf(node), etcdToolPrograms)),
   ];
 }

@@ -4,23 +4,23 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from '../planner/step.ts';
 import type { Path } from './path.ts';
 
-/** What an operator must know to schedule an upgrade. @param drained the number of nodes that are drained */
-export function forecast({ from, kubernetes, etcdFrom, etcd }: Path, drained: number, steps: readonly StepDraft[]): Words[] {
-  const way = (name: string, versions: readonly string[]): Words[] => {
+/** What an operator must know to schedule an upgrade. @param drainCount the number of nodes that are drained */
+export function forecast({ from, kubernetes, etcdFrom, etcd }: Path, drainCount: number, steps: readonly StepDraft[]): Words[] {
+  const formatVersions = (name: string, versions: readonly string[]): Words[] => {
     const text = [...new Set(versions)].join(' → ');
     return [{ en: `${name}: ${text}`, zh: `${name}：${text}` }];
   };
   const minutes = Math.ceil(criticalPathMs(steps) / 60_000);
-  const isFinal =
+  const isIrreversible =
     [from, ...kubernetes].some((version) => minorOf(version) !== minorOf(from)) ||
     etcd.some((version) => minorOf(version) !== minorOf(etcdFrom ?? version));
-  const firstFinal = steps.find(({ risk }) => risk === 'irreversible');
-  const last = firstFinal && stepId(firstFinal.kind, firstFinal.of ?? firstFinal.node);
+  const firstIrreversible = steps.find(({ risk }) => risk === 'irreversible');
+  const pointOfNoReturn = firstIrreversible && stepId(firstIrreversible.kind, firstIrreversible.of ?? firstIrreversible.node);
   return [
-    ...way('Kubernetes', [from, ...kubernetes]),
-    ...(etcdFrom === undefined ? [] : way('etcd', [etcdFrom, ...etcd])),
-    { en: `Nodes to drain, each once: ${drained}`, zh: `需要排空的节点（每个一次）：${drained} 个` },
-    ...(kubernetes.length + etcd.length + drained > 0
+    ...formatVersions('Kubernetes', [from, ...kubernetes]),
+    ...(etcdFrom === undefined ? [] : formatVersions('etcd', [etcdFrom, ...etcd])),
+    { en: `Nodes to drain, each once: ${drainCount}`, zh: `需要排空的节点（每个一次）：${drainCount} 个` },
+    ...(kubernetes.length + etcd.length + drainCount > 0
       ? [
           {
             en: `Expected time: about ${minutes} min, and as long as your pods take to move`,
@@ -28,11 +28,11 @@ export function forecast({ from, kubernetes, etcdFrom, etcd }: Path, drained: nu
           },
         ]
       : []),
-    ...(isFinal && last !== undefined
+    ...(isIrreversible && pointOfNoReturn !== undefined
       ? [
           {
-            en: `After the step ${last}, only a backup leads back to the present version.`,
-            zh: `步骤 ${last} 完成之后，只能通过备份回到当前版本。`,
+            en: `After the step ${pointOfNoReturn}, only a backup leads back to the present version.`,
+            zh: `步骤 ${pointOfNoReturn} 完成之后，只能通过备份回到当前版本。`,
           },
         ]
       : []),
@@ -42,7 +42,7 @@ export function forecast({ from, kubernetes, etcdFrom, etcd }: Path, drained: nu
 /** The longest chain of steps, by their usual durations. @param steps each after those that it needs */
 function criticalPathMs(steps: readonly StepDraft[]): number {
   const ends = new Map<string, number>();
-  for (const { kind, node, of = node, needs = [] } of steps)
-    ends.set(stepId(kind, of), (kind.usualMs ?? 0) + Math.max(0, ...needs.map((id) => ends.get(id) ?? 0)));
+  for (const { kind, node, of: subject = node, needs = [] } of steps)
+    ends.set(stepId(kind, subject), (kind.usualMs ?? 0) + Math.max(0, ...needs.map((id) => ends.get(id) ?? 0)));
   return Math.max(0, ...ends.values());
 }

@@ -8,30 +8,32 @@ import type { FoundCluster } from '../operation.ts';
 import { unitOf } from '../planner/reconfigure/written-by-kubeadm.ts';
 import type { AnswerTo, HostQuery, HostQueryResult } from '../queries.ts';
 
-/** On every node while an upgrade is under way. A master has its previous manifests in it during its turn. */
+/** Exists on every node during an upgrade. Holds a master's previous manifests while that master is upgraded. */
 export const workDirectory = `${layout.state}/upgrade`;
 export const previousOf = (pod: string): string => `${workDirectory}/${pod}.yaml`;
 
-/** The programs whose replacement restarts something. */
+/** The binaries whose replacement restarts a service. */
 export const runningPrograms = ['containerd', 'containerd-shim-runc-v2', 'runc', 'kubelet'] as const;
 
-/** What a node really has. An upgrade goes on from this, and not from what an earlier run has noted. */
+/**
+ * The versions that are actually installed on a node. An upgrade resumes from these, not from what an earlier run has recorded.
+ */
 export interface Installed {
   readonly node: SiteNode;
   /** The version that its kubelet reports. */
   readonly kubelet: string | undefined;
-  /** The digests of its programs, by name. */
+  /** The digests of its binaries, by name. */
   readonly digests: ReadonlyMap<string, string>;
   /** The content of the file with the flags that kubeadm gave its kubelet. */
   readonly kubeletFlags: string | undefined;
   readonly isUnderWay: boolean;
   /** The versions in a master's manifests, the oldest first; empty if they could not be read. */
   readonly controlPlane: readonly string[];
-  /** Whether a master's turn was begun and not finished. */
+  /** Whether the upgrade of a master's control plane was started and not finished. */
   readonly isInTurn: boolean;
   /** The manifests that were changed after kubeadm had written them. */
   readonly edited: readonly string[];
-  /** The version that a master's member reports; if it does not answer, that of its manifest or its program. */
+  /** The version that a master's etcd member reports; if it does not answer, the version of its manifest or its binary. */
   readonly etcd: string | undefined;
   readonly isEtcdSilent?: boolean;
 }
@@ -40,7 +42,7 @@ const digestsQuery = ['sha256sum', ...runningPrograms.map((name) => `${layout.bi
 const flagsQuery = ['cat', layout.kubeletFlags];
 const workQuery = ['ls', workDirectory];
 
-/** Each prints the manifest if it is newer than the end of a command that writes it, and fails if that never ran. */
+/** Each query prints the manifest's path if it changed after a command that writes it, and fails if that command never ran. */
 const newerQueries = (pod: string): string[][] =>
   ['kubeadm', unitOf(pod)].map((unit) => [
     'find',
@@ -55,7 +57,7 @@ const manifestsQuery = ['sha256sum', ...controlPlanePods.map((pod) => manifestPa
 const etcdQuery = ({ spec }: FoundCluster): string[] =>
   spec.etcd.topology === 'stacked' ? ['grep', '-h', 'image:', manifestPath(layout, 'etcd')] : [`${layout.bin}/etcd`, '--version'];
 
-const reportedEtcd = ({ observed }: FoundCluster, name: string): string | undefined =>
+const findReportedEtcdVersion = ({ observed }: FoundCluster, name: string): string | undefined =>
   versionIn(observed.hosts.find(({ host }) => host === name)?.etcd?.version ?? '');
 
 export const installedQueries = (cluster: FoundCluster): HostQuery[] =>
@@ -63,7 +65,7 @@ export const installedQueries = (cluster: FoundCluster): HostQuery[] =>
     [
       ...[digestsQuery, flagsQuery, workQuery],
       ...(master ? [controlPlaneQuery(layout), baselineQuery, manifestsQuery, ...controlPlanePods.flatMap(newerQueries)] : []),
-      ...(master && reportedEtcd(cluster, host) === undefined ? [etcdQuery(cluster)] : []),
+      ...(master && findReportedEtcdVersion(cluster, host) === undefined ? [etcdQuery(cluster)] : []),
     ].map((argv) => ({ host, argv })),
   );
 
@@ -72,7 +74,7 @@ export function installedOn(node: SiteNode, cluster: FoundCluster, answerTo: Ans
     observed: { hosts },
     record,
   } = cluster;
-  const reported = reportedEtcd(cluster, node.name);
+  const reportedEtcdVersion = findReportedEtcdVersion(cluster, node.name);
   const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: node.name, argv });
   const kubeNode = hosts
     .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
@@ -82,23 +84,24 @@ export function installedOn(node: SiteNode, cluster: FoundCluster, answerTo: Ans
     // a repair writes it later than kubeadm did
     const { digest = '', adopted } = baselineIn(answer(baselineQuery).output)?.files[manifestPath(layout, pod)] ?? {};
     if (!adopted && digest !== '' && answer(manifestsQuery).output.includes(digest.replace('sha256:', ''))) return false;
-    const known = newerQueries(pod)
+    const successful = newerQueries(pod)
       .map(answer)
       .filter(({ status }) => status === 0);
-    return known.length > 0 && known.every(({ output }) => output.trim() !== '');
+    return successful.length > 0 && successful.every(({ output }) => output.trim() !== '');
   };
-  const sums = answer(digestsQuery).output.matchAll(/^([0-9a-f]{64}) +\S*\/([\w.-]+)$/gm);
+  const checksums = answer(digestsQuery).output.matchAll(/^([0-9a-f]{64}) +\S*\/([\w.-]+)$/gm);
   return {
     node,
     kubelet: versionIn(kubeNode?.version ?? ''),
-    digests: new Map([...sums].map(([, hex = '', name = '']) => [name, `sha256:${hex}`])),
+    digests: new Map([...checksums].map(([, hex = '', name = '']) => [name, `sha256:${hex}`])),
     kubeletFlags: flags.status === 0 ? flags.output : undefined,
     isUnderWay: work.status === 0,
     // manifests of practice hosts that an earlier release saved name no image
     controlPlane: images.status === 1 ? [record.spec.kubernetes.version] : controlPlaneVersionsIn(images.output),
     isInTurn: work.status === 0 && controlPlanePods.some((pod) => work.output.includes(pod)),
     edited: node.master ? controlPlanePods.filter(isEdited).map((pod) => manifestPath(layout, pod)) : [],
-    etcd: reported ?? versionIn(/(?:\/etcd:|^etcd Version: )(\S+)/m.exec(answer(etcdQuery(cluster)).output)?.[1] ?? ''),
-    isEtcdSilent: node.master && reported === undefined,
+    etcd:
+      reportedEtcdVersion ?? versionIn(/(?:\/etcd:|^etcd Version: )(\S+)/m.exec(answer(etcdQuery(cluster)).output)?.[1] ?? ''),
+    isEtcdSilent: node.master && reportedEtcdVersion === undefined,
   };
 }

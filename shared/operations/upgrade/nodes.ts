@@ -23,40 +23,43 @@ import { removedKubeletFlags } from './removed-settings.ts';
 import { changedKubeletFlags } from './settings.ts';
 import * as kinds from './steps.ts';
 
-const differs = ({ bundle }: Site, { node, digests }: Installed, program: string): boolean =>
-  digests.get(program) !== findBinary(bundle, program, archOf(node))?.installed.digest;
+const binaryDiffers = ({ bundle }: Site, { node, digests }: Installed, binary: string): boolean =>
+  digests.get(binary) !== findBinary(bundle, binary, archOf(node))?.installed.digest;
 
 /** Kubernetes requires a drain for a kubelet's new minor version. Its patches and a new runc leave the pods running. */
 export const needsDrain = (site: Site, installed: Installed): boolean =>
-  minorOf(installed.kubelet ?? '') !== minorOf(site.bundle.kubernetes) || differs(site, installed, 'containerd');
+  minorOf(installed.kubelet ?? '') !== minorOf(site.bundle.kubernetes) || binaryDiffers(site, installed, 'containerd');
 
-/** Replaces the programs of every node, in the order of `all`. Each goes straight to the target, however many minor versions lie between. */
+/**
+ * Replaces the binaries of every node, in the order of `all`. Each node goes straight to the target, skipping any minor versions
+ * between.
+ */
 export function nodesStage(site: Site, all: readonly Installed[], drain: Drain | undefined, batch: number): Stage {
-  const turns = new Map(all.map((installed) => [installed.node, turnOf(site, installed)]));
+  const updates = new Map(all.map((installed) => [installed.node, planNodeUpgrade(site, installed)]));
   const update = { phase: 'maintenance', kind: kinds.upgradeNode, back: returnToService, needs: [], gated: true, batch } as const;
   const steps = rollingUpdate(
     site,
-    [...turns.keys()],
+    [...updates.keys()],
     { ...update, ...(drain && { drain }) },
-    (node) => turns.get(node) ?? { releasesVip: false },
+    (node) => updates.get(node) ?? { releasesVip: false },
   );
   return { steps, cleanup: uncordonAfterFailedDrain(steps) };
 }
 
-function turnOf(site: Site, installed: Installed): NodeTurn {
+function planNodeUpgrade(site: Site, installed: Installed): NodeTurn {
   const { node, kubelet } = installed;
-  const isNewKubelet = kubelet !== site.bundle.kubernetes || differs(site, installed, 'kubelet');
-  const restarts = isNewKubelet || runningPrograms.some((program) => differs(site, installed, program));
+  const isNewKubelet = kubelet !== site.bundle.kubernetes || binaryDiffers(site, installed, 'kubelet');
+  const restarts = isNewKubelet || runningPrograms.some((binary) => binaryDiffers(site, installed, binary));
   const serves = kubeletServing(site.spec, layout);
-  const restarted: Resource = {
+  const restartKubelet: Resource = {
     ...{ kind: 'service', unit: layout.kubeletUnit, started: true, ...(serves && { serves }) },
     watch: [`${layout.bin}/kubelet`, layout.kubeletConfig, layout.kubeletFlags],
   };
   const changes: Resource[] = [
     // the registries' files may hold logins, which only an apply has
-    ...runtime(site, node).resources.filter((resource) => !('path' in resource) || !isOfRegistry(resource.path)),
+    ...runtime(site, node).resources.filter((resource) => !('path' in resource) || !isRegistryFile(resource.path)),
     ...kubernetes(site, node).resources,
-    ...(isNewKubelet ? [...kubeletConfiguration(site, installed), restarted] : []),
+    ...(isNewKubelet ? [...kubeletConfiguration(site, installed), restartKubelet] : []),
   ];
   // a new kubelet may restart the static pods
   const interruptsEtcd = restarts && node.master && site.spec.etcd.topology === 'stacked';
@@ -68,25 +71,30 @@ function turnOf(site: Site, installed: Installed): NodeTurn {
   };
 }
 
-const isOfRegistry = (path: string): boolean => path.startsWith(layout.registryHosts) || path.startsWith(layout.registry);
+const isRegistryFile = (path: string): boolean => path.startsWith(layout.registryHosts) || path.startsWith(layout.registry);
 
-/** The files that kubeadm would have given this kubelet. Its own upgrade changes some of them only at certain minor versions, which nodes skip here. */
+/**
+ * Builds the files that kubeadm would write for this kubelet. `kubeadm upgrade` changes some of them only at certain minor
+ * versions, which nodes skip here.
+ */
 function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: Installed): Resource[] {
   const { spec, bundle } = site;
   const minor = minorOf(bundle.kubernetes);
   const file = (path: string, content: string, mode = 0o644): FileResource => ({ kind: 'file', path, mode, content });
-  // with the settings, so that a correction has the configuration written again
+  // includes the settings, so that correcting them rewrites the configuration
   const stamp = file(`${workDirectory}/kubelet-version`, `${bundle.kubernetes}\n${yaml(spec.merge.kubeadm.kubelet)}`);
   const changed = changedKubeletFlags(site.formerly[0] ?? spec, spec);
   const socket = `containerRuntimeEndpoint: "unix://${runtimeOf(spec.runtime).socket}"\n`;
-  const becomesLocal = node.master && minor >= 33 && minorOf(kubelet ?? '') < 33;
+  const switchesToLocalApi = node.master && minor >= 33 && minorOf(kubelet ?? '') < 33;
   return [
     file(
       layout.kubeletFlags,
       upgradedFlags(kubeletFlags, minor, imageOf(bundle, archOf(node), repositories.pause).name, changed),
     ),
     ...(minor >= 34 ? [{ ...file(layout.kubeletInstanceConfig, socket), unlessPresent: true }] : []),
-    ...(becomesLocal ? [file('/etc/kubernetes/kubelet.conf', kubeletKubeconfig(spec, node, layout.kubeletPki), 0o600)] : []),
+    ...(switchesToLocalApi
+      ? [file('/etc/kubernetes/kubelet.conf', kubeletKubeconfig(spec, node, layout.kubeletPki), 0o600)]
+      : []),
     ...kubeletFiles(spec, node),
     stamp,
     kubeletConfigWritten(node, stamp.path),
@@ -94,8 +102,9 @@ function kubeletConfiguration(site: Site, { node, kubelet, kubeletFlags = '' }: 
 }
 
 /**
- * kubeadm-flags.env for a kubelet of this minor version. The socket moved into a file in 1.34; no kubelet starts with a flag that it has removed.
- * @param changed the words that the spec no longer has, with their replacements
+ * Rewrites kubeadm-flags.env for a kubelet of this minor version. The socket moved into a file in 1.34, and a kubelet does not
+ * start with a removed flag.
+ * @param changed the flags that the spec no longer has, with their replacements
  */
 export function upgradedFlags(
   text: string,
@@ -103,7 +112,7 @@ export function upgradedFlags(
   pause: string,
   changed: ReadonlyMap<string, readonly string[]> = new Map(),
 ): string {
-  const upgraded = (flag: string): string[] => {
+  const upgradeFlag = (flag: string): string[] => {
     if (removedKubeletFlags([[flag.replace(/^--|=.*/g, ''), '']], 0, minor).length > 0) return [];
     if (flag.startsWith('--pod-infra-container-image=')) return [`--pod-infra-container-image=${pause}`];
     return minor >= 34 && flag.startsWith('--container-runtime-endpoint=') ? [] : [flag];
@@ -114,7 +123,7 @@ export function upgradedFlags(
       `KUBELET_KUBEADM_ARGS="${flags
         .split(' ')
         .flatMap((flag) => changed.get(flag) ?? flag)
-        .flatMap(upgraded)
+        .flatMap(upgradeFlag)
         .join(' ')}"`,
   );
 }

@@ -9,11 +9,11 @@ import { controlPlaneImages, etcdImage } from '../../needs/waypoints.ts';
 import { type Problem, problem } from '../../problems/problem.ts';
 import type { Installed } from './installed.ts';
 
-/** The versions that a cluster passes through. */
+/** The versions that an upgrade passes through. */
 export interface Path {
   /** The oldest version in its control plane. */
   readonly from: string;
-  /** Those that a master has yet to reach, in order. */
+  /** The versions that at least one master has yet to reach, in order. */
   readonly kubernetes: readonly string[];
   /** The oldest version among its etcd members, and those that a member has yet to reach. */
   readonly etcdFrom: string | undefined;
@@ -23,7 +23,7 @@ export interface Path {
 const sorted = (versions: readonly (string | undefined)[]): string[] =>
   versions.filter((one) => one !== undefined).sort(compareVersions);
 
-/** The versions of which a bundle has kubeadm, the oldest first. Its own is the last. */
+/** The kubeadm versions in a bundle, oldest first. The bundle's own version is last. */
 export const kubeadmVersions = ({ parts, kubernetes }: BundleManifest): string[] =>
   sorted([...new Set(parts.map(({ kind, name }) => (kind === 'binary' ? /^kubeadm-(1\.\d+\.\d+)$/.exec(name)?.[1] : undefined)))])
     .filter((version) => minorOf(version) < minorOf(kubernetes))
@@ -35,14 +35,14 @@ export function etcdVersionOf({ spec, bundle, first }: Site): string | undefined
   return versionIn(findImage(bundle, repositories.etcd, archOf(first))?.name.split(':').at(-1) ?? '');
 }
 
-/** Whether a master's control plane has yet to get a version. One whose turn was cut off has to show that it works. */
+/** Whether a master's control plane still needs this version. An interrupted master counts too, until its health checks pass. */
 export function isBehind({ controlPlane: [oldest = ''], isInTurn }: Installed, version: string): boolean {
   const order = compareVersions(oldest, version);
   return order < 0 || (order === 0 && isInTurn);
 }
 
 /**
- * The way from what the nodes have to the versions of the site's bundle.
+ * Computes the upgrade path from the installed versions to those of the site's bundle.
  * @param site with the spec of the target
  * @param otherKubelets the versions of nodes that Barque does not upgrade
  */
@@ -69,43 +69,50 @@ export function pathOf(
   const changesEtcd = etcdFrom !== undefined && etcdTo !== undefined && compareVersions(etcdFrom, etcdTo) < 0;
   if (changesEtcd && minorOf(etcdTo) - minorOf(etcdFrom) > 1)
     return { refused: [problem('upgrade.etcd-too-far', { from: etcdFrom, to: etcdTo })] };
-  const bridge = changesEtcd ? etcdBridge(etcdFrom, etcdTo) : undefined;
+  const intermediateEtcd = changesEtcd ? etcdBridge(etcdFrom, etcdTo) : undefined;
 
   const kubernetes = kubeadmVersions(bundle).filter(
     (version) =>
       (version === to || minorOf(version) > minorOf(from) || version === from) &&
       masters.some((master) => isBehind(master, version)),
   );
-  const between = Array.from({ length: Math.max(0, minorOf(to) - minorOf(from) - 1) }, (_, at) => minorOf(from) + 1 + at);
-  const lacking = [
-    ...between
+  const intermediate = Array.from(
+    { length: Math.max(0, minorOf(to) - minorOf(from) - 1) },
+    (_, index) => minorOf(from) + 1 + index,
+  );
+  const missing = [
+    ...intermediate
       .filter((minor) => !kubernetes.some((version) => minorOf(version) === minor))
       .map((minor) => `Kubernetes 1.${minor}`),
-    ...lackingParts(
+    ...findMissingParts(
       site,
       kubernetes.filter((version) => version !== to),
-      bridge,
+      intermediateEtcd,
     ),
   ];
-  if (lacking.length > 0)
-    return { refused: [problem('upgrade.bundle-lacks', { parts: lacking, from: `1.${minorOf(all[0] ?? to)}`, to })] };
-  // the last member may have got the new version, and not started with it
-  const isUnproven = masters.some(({ etcd, isEtcdSilent }) => isEtcdSilent && etcd === etcdTo);
-  return { from, kubernetes, etcdFrom, etcd: changesEtcd || isUnproven ? sorted([bridge, etcdTo]) : [] };
+  if (missing.length > 0)
+    return { refused: [problem('upgrade.bundle-lacks', { parts: missing, from: `1.${minorOf(all[0] ?? to)}`, to })] };
+  // the last member may have received the new version, and failed to start with it
+  const hasUnverifiedMember = masters.some(({ etcd, isEtcdSilent }) => isEtcdSilent && etcd === etcdTo);
+  return { from, kubernetes, etcdFrom, etcd: changesEtcd || hasUnverifiedMember ? sorted([intermediateEtcd, etcdTo]) : [] };
 }
 
-/** What a master would miss on the way. */
-function lackingParts({ spec, bundle, masters }: Site, between: readonly string[], bridge: string | undefined): string[] {
-  const ofEtcd = (topology: typeof spec.etcd.topology): string[] =>
-    bridge !== undefined && spec.etcd.topology === topology ? [bridge] : [];
-  const programs = [
-    ...between.map((version) => versioned('kubeadm', version)),
-    ...ofEtcd('external').map((version) => versioned(etcdProgram, version)),
+/** Lists the binaries and images of intermediate versions that are missing from the bundle. */
+function findMissingParts(
+  { spec, bundle, masters }: Site,
+  intermediate: readonly string[],
+  intermediateEtcd: string | undefined,
+): string[] {
+  const etcdVersionsFor = (topology: typeof spec.etcd.topology): string[] =>
+    intermediateEtcd !== undefined && spec.etcd.topology === topology ? [intermediateEtcd] : [];
+  const binaries = [
+    ...intermediate.map((version) => versioned('kubeadm', version)),
+    ...etcdVersionsFor('external').map((version) => versioned(etcdProgram, version)),
   ];
-  const images = [...between.flatMap(controlPlaneImages), ...ofEtcd('stacked').map(etcdImage)];
+  const images = [...intermediate.flatMap(controlPlaneImages), ...etcdVersionsFor('stacked').map(etcdImage)];
   return [...new Set(masters.map(archOf))].flatMap((arch) =>
     [
-      ...programs.filter((name) => !findBinary(bundle, name, arch)),
+      ...binaries.filter((name) => !findBinary(bundle, name, arch)),
       ...images.filter((name) => !findImage(bundle, name, arch)),
     ].map((name) => `${name} (${arch})`),
   );

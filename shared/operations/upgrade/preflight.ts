@@ -25,7 +25,9 @@ import type { AnswerTo, HostQuery } from '../queries.ts';
 type Findings = Pick<Intent, 'refused' | 'warnings'>;
 
 const startMetric = 'process_start_time_seconds';
-/** Each API server counts only its own requests. Its start time is always printed, so a failure differs from no finding. */
+/**
+ * Each API server counts only its own requests. The start time is always printed, to tell a failed query from an empty result.
+ */
 const metricsQuery = (server: string): string[] => [
   ...['sh', '-c', `"$@" | grep -E "^(apiserver_requested_deprecated_apis|${startMetric})"`, 'sh'],
   ...[...kubectl(layout), '--server', server, 'get', '--raw', '/metrics'],
@@ -40,20 +42,27 @@ export const preflightQueries = (cluster: FoundCluster): HostQuery[] => [
   { host: cluster.first.name, argv: replicasQuery },
 ];
 
-/** Nodes that a rolling update cannot begin or go on without. One that an unfinished upgrade has left unhealthy is what it goes on with. */
-export function unavailableNodes({ away, state, nodes }: FoundCluster, installed: readonly Installed[]): Problem[] {
-  const isUnderWay = installed.some((one) => one.isUnderWay);
+/**
+ * Reports unavailable nodes, which block a rolling update. Unhealthy nodes are accepted in an unfinished upgrade, which may be
+ * the cause.
+ */
+export function unavailableNodes({ away: unreachable, state, nodes }: FoundCluster, installed: readonly Installed[]): Problem[] {
+  const isResumed = installed.some((one) => one.isUnderWay);
   const unhealthy =
     state.kind === 'degraded'
       ? state.away.map(({ host }) => host)
       : state.kind === 'silent'
         ? nodes.filter(({ master }) => master).map(({ name }) => name)
         : [];
-  const unread = installed.filter(
+  const unreadable = installed.filter(
     ({ node, controlPlane, kubeletFlags, etcd }) =>
       kubeletFlags === undefined || (node.master && (controlPlane.length === 0 || etcd === undefined)),
   );
-  const hosts = [...away.map(({ name }) => name), ...(isUnderWay ? [] : unhealthy), ...unread.map(({ node }) => node.name)];
+  const hosts = [
+    ...unreachable.map(({ name }) => name),
+    ...(isResumed ? [] : unhealthy),
+    ...unreadable.map(({ node }) => node.name),
+  ];
   return [...new Set(hosts)].map((host) => problem('node.unavailable', {}, { host }));
 }
 
@@ -65,12 +74,12 @@ export const oldestMinor = (installed: readonly Installed[], from: string): numb
 export function unfinishedApply({ record }: FoundCluster, installed: readonly Installed[]): Findings {
   const attempted = (record.attempted ?? []).map((spec) => withVersion(spec, record.spec.kubernetes.version));
   const paths = [...new Set(attempted.flatMap((spec) => differencesOf(record.spec, spec, []).map(({ path }) => path)))];
-  const found = paths.length === 0 ? [] : [problem('upgrade.apply-unfinished', { paths })];
+  const problems = paths.length === 0 ? [] : [problem('upgrade.apply-unfinished', { paths })];
   const masters = installed.filter(({ node }) => node.master);
   const canApply =
     masters.every(({ controlPlane }) => controlPlane.every((version) => version === record.spec.kubernetes.version)) &&
     new Set(masters.map(({ etcd }) => etcd)).size === 1;
-  return canApply ? { refused: found, warnings: [] } : { refused: [], warnings: found };
+  return canApply ? { refused: problems, warnings: [] } : { refused: [], warnings: problems };
 }
 
 /** The Nodes that joined without Barque, such as by its join command. */
@@ -79,7 +88,10 @@ export function unmanagedNodes(cluster: FoundCluster): KubeNode[] {
   return kubeNodesOf(cluster).filter(({ name }) => !recorded.has(name));
 }
 
-/** DaemonSets replace their pods on those nodes too, with images that nobody has brought there. @param site with the spec of the target */
+/**
+ * DaemonSets also replace their pods on unmanaged nodes, which do not have the new images.
+ * @param site with the spec of the target
+ */
 export function unmanagedProblems({ spec, bundle, first }: Site, nodes: readonly KubeNode[]): Problem[] {
   if (nodes.length === 0) return [];
   const { images } = imagesResource(bundle, archOf(first), imagesOf({ master: false }, spec, podImages(spec, bundle)));
@@ -91,7 +103,10 @@ export function unmanagedProblems({ spec, bundle, first }: Site, nodes: readonly
   ];
 }
 
-/** What the target needs of the hosts and of the spec. @param site with the spec of the target */
+/**
+ * Checks the hosts and the spec against the target version's requirements.
+ * @param site with the spec of the target
+ */
 export function requirementsOf(site: Site, installed: readonly Installed[], { from }: Path): Findings {
   const { spec, nodes } = site;
   const { version } = spec.kubernetes;
@@ -103,7 +118,7 @@ export function requirementsOf(site: Site, installed: readonly Installed[], { fr
   );
   const oldest = oldestMinor(installed, from);
   const components = componentsOf(spec);
-  const byVersion = (isUnsupported: boolean): Problem[] =>
+  const versionProblems = (isUnsupported: boolean): Problem[] =>
     components
       .filter(({ requires }) => (requires.kubernetes?.outside === 'unsupported') === isUnsupported)
       .flatMap((one) => unmetByVersion(one, version));
@@ -116,22 +131,23 @@ export function requirementsOf(site: Site, installed: readonly Installed[], { fr
         .filter(({ facts }) => refusesCgroup(spec, facts))
         .map(({ name: host }) => problem('upgrade.cgroup-v1', { version }, { host })),
       ...(kernel?.below === 'refused' ? oldKernels : []),
-      ...byVersion(false),
+      ...versionProblems(false),
       ...components.flatMap((one) => nodes.flatMap(({ name, facts }) => unmetByHost(one, { ...facts, name }))),
-      ...installed.filter((one) => !one.isUnderWay && one.kubelet !== version).flatMap((one) => lackOfSpace(site, one)),
+      ...installed.filter((one) => !one.isUnderWay && one.kubelet !== version).flatMap((one) => checkDiskSpace(site, one)),
     ],
-    warnings: [...(kernel?.below === 'warned' && oldest < minorOf(version) ? oldKernels : []), ...byVersion(true)],
+    warnings: [...(kernel?.below === 'warned' && oldest < minorOf(version) ? oldKernels : []), ...versionProblems(true)],
   };
 }
 
-/** Free besides the images, in bytes. */
-const spare = 2 ** 30;
+/** The free space required in addition to the images, in bytes. */
+const headroomBytes = 2 ** 30;
 
 /** An image is on the disk three times for a while: as it was sent, in containerd's store, and unpacked to about three times that size. */
-function lackOfSpace({ spec, bundle }: Site, { node }: Installed): Problem[] {
+function checkDiskSpace({ spec, bundle }: Site, { node }: Installed): Problem[] {
   const blobs = imagesOf(node, spec, podImages(spec, bundle)).flatMap((name) => imageOf(bundle, archOf(node), name).blobs);
   const needed =
-    spare + 5 * [...new Map(blobs.map(({ digest, size }) => [digest, size])).values()].reduce((sum, size) => sum + size, 0);
+    headroomBytes +
+    5 * [...new Map(blobs.map(({ digest, size }) => [digest, size])).values()].reduce((sum, size) => sum + size, 0);
   const path = node.storage.containerd;
   const free = mountOf(path, node.facts.mounts)?.freeBytes;
   return free !== undefined && free < needed ? [problem('upgrade.no-room', { path, free, needed }, { host: node.name })] : [];

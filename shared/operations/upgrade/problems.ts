@@ -1,6 +1,6 @@
 import { kind, list, type SamplesOf } from '../../problems/define.ts';
 
-const some = (names: readonly string[], separator = ', '): string =>
+const truncatedList = (names: readonly string[], separator = ', '): string =>
   names.length > 20 ? `${list(names.slice(0, 20), separator)} … (${names.length})` : list(names, separator);
 const gibibytes = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
 
@@ -75,7 +75,7 @@ export const upgradeProblems = {
     retry: false,
     en: (p) => ({
       what: 'The bundle lacks versions that the upgrade must pass through',
-      found: `missing: ${some(p.parts)}`,
+      found: `missing: ${truncatedList(p.parts)}`,
       expected: `a bundle for an upgrade from ${p.from}`,
       remedies: [
         {
@@ -86,7 +86,7 @@ export const upgradeProblems = {
     }),
     zh: (p) => ({
       what: '离线包缺少升级必须经过的中间版本',
-      found: `缺少：${some(p.parts, '、')}`,
+      found: `缺少：${truncatedList(p.parts, '、')}`,
       expected: `用于从 ${p.from} 升级的离线包`,
       remedies: [
         {
@@ -102,7 +102,7 @@ export const upgradeProblems = {
       what: 'There is no upgrade between these versions',
       found: `from ${p.from} to ${p.to}`,
       expected: 'a version of the catalogue, such as 1.35, at most three minor versions before the target',
-      remedies: ['For a longer way, build one bundle for every three minor versions'],
+      remedies: ['For a longer upgrade path, build one bundle for every three minor versions'],
     }),
     zh: (p) => ({
       what: '这两个版本之间无法升级',
@@ -150,7 +150,7 @@ export const upgradeProblems = {
   'upgrade.dropped-setting': kind<{ name: string; path: string; version: string }>({
     retry: false,
     en: (p) => ({
-      what: `The upgrade drops the setting ${p.name}, which the programs of Kubernetes ${p.version} refuse`,
+      what: `The upgrade drops the setting ${p.name}, which Kubernetes ${p.version} rejects`,
       found: `it is set in ${p.path}`,
       expected: 'settings that the new version starts with',
       remedies: ['Delete it from your own copy of the spec too: an apply cannot bring it back'],
@@ -165,14 +165,14 @@ export const upgradeProblems = {
   'upgrade.changed-settings': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The spec has other settings than were last applied, and the upgrade takes them',
-      found: some(p.paths),
+      what: 'The spec has settings that differ from the last apply, and the upgrade applies them',
+      found: truncatedList(p.paths),
       expected: 'only corrections that the new version needs',
-      remedies: ['If they are not meant, change them back in the spec'],
+      remedies: ['If the changes are unintended, revert them in the spec'],
     }),
     zh: (p) => ({
       what: '配置中的设置与上次应用的不同，升级将采用新的设置',
-      found: some(p.paths, '、'),
+      found: truncatedList(p.paths, '、'),
       expected: '仅包含新版本所需的修正',
       remedies: ['如非有意修改，请在配置中改回'],
     }),
@@ -180,14 +180,14 @@ export const upgradeProblems = {
   'upgrade.unapplied-settings': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'The spec has changed settings that the upgrade does not take',
-      found: some(p.paths),
+      what: 'The spec has changed settings that the upgrade does not apply',
+      found: truncatedList(p.paths),
       expected: 'the settings that were last applied',
       remedies: ['Apply them before or after the upgrade, or change them back in the spec'],
     }),
     zh: (p) => ({
       what: '配置中有已修改的设置，升级不会采用',
-      found: some(p.paths, '、'),
+      found: truncatedList(p.paths, '、'),
       expected: '上次应用的设置',
       remedies: ['请在升级之前或之后执行 apply，或在配置中改回'],
     }),
@@ -198,7 +198,7 @@ export const upgradeProblems = {
     en: () => ({
       what: 'The changed settings do not reach every node in this upgrade',
       found: 'Masters have the new version already',
-      expected: 'What has the new version keeps its settings until the next apply',
+      expected: 'Components that have the new version keep their settings until the next apply',
       remedies: ['After the upgrade, apply the spec with the new bundle'],
     }),
     zh: () => ({
@@ -212,7 +212,7 @@ export const upgradeProblems = {
     retry: false,
     en: (p) => ({
       what: 'An apply is unfinished, and the upgrade writes the settings from before it',
-      found: `perhaps in place on some nodes: ${some(p.paths)}`,
+      found: `perhaps in place on some nodes: ${truncatedList(p.paths)}`,
       expected: 'the same settings on all nodes',
       remedies: [
         'Apply the spec with the present bundle, with the new settings or with the former ones; then upgrade',
@@ -221,7 +221,7 @@ export const upgradeProblems = {
     }),
     zh: (p) => ({
       what: '有一次 apply 尚未完成，而升级会写入此前的设置',
-      found: `可能已在部分节点生效：${some(p.paths, '、')}`,
+      found: `可能已在部分节点生效：${truncatedList(p.paths, '、')}`,
       expected: '所有节点的设置一致',
       remedies: [
         '请用当前的离线包执行 apply（新设置或原设置均可），然后再升级',
@@ -248,8 +248,8 @@ export const upgradeProblems = {
     retry: false,
     en: (p) => ({
       what: 'Nodes that joined without Barque are not upgraded, but their kube-proxy and pod network are replaced',
-      found: some(p.nodes),
-      expected: `these images on each: ${some(p.images)}`,
+      found: truncatedList(p.nodes),
+      expected: `these images on each: ${truncatedList(p.images)}`,
       remedies: [
         {
           cli: 'Import the images there and add --allow-unmanaged. Upgrade their kubelets yourself afterwards',
@@ -260,8 +260,8 @@ export const upgradeProblems = {
     }),
     zh: (p) => ({
       what: '未经 Barque 加入的节点不会被升级，但其上的 kube-proxy 和网络插件会被替换',
-      found: some(p.nodes, '、'),
-      expected: `每个节点上都有这些镜像：${some(p.images, '、')}`,
+      found: truncatedList(p.nodes, '、'),
+      expected: `每个节点上都有这些镜像：${truncatedList(p.images, '、')}`,
       remedies: [
         {
           cli: '请在这些节点上导入镜像，并加上 --allow-unmanaged；之后自行升级其 kubelet',
@@ -274,14 +274,14 @@ export const upgradeProblems = {
   'upgrade.own-image': kind<{ name: string; images: readonly string[]; bundled: string }>({
     retry: false,
     en: (p) => ({
-      what: `${p.name} keeps its image, which is the site's own or newer than the bundle's`,
-      found: some(p.images),
+      what: `${p.name} keeps its image, which is a custom one or newer than the bundle's`,
+      found: truncatedList(p.images),
       expected: p.bundled,
       remedies: ['Check that it supports the new version of Kubernetes, or change it afterwards with kubectl set image'],
     }),
     zh: (p) => ({
       what: `${p.name} 使用的是自定义镜像或比离线包更新的镜像，将保持不变`,
-      found: some(p.images, '、'),
+      found: truncatedList(p.images, '、'),
       expected: p.bundled,
       remedies: ['请确认它支持新的 Kubernetes 版本，或在升级后用 kubectl set image 更换'],
     }),
@@ -305,13 +305,13 @@ export const upgradeProblems = {
     retry: false,
     en: (p) => ({
       what: 'From 1.37 on, pods with different SELinux labels may fail to start if they share a CSI volume on a node',
-      found: `SELinux is enabled on ${some(p.nodes)}`,
+      found: `SELinux is enabled on ${truncatedList(p.nodes)}`,
       expected: 'one SELinux label for all pods of a volume',
       remedies: ['Set securityContext.seLinuxChangePolicy to Recursive in such pods before the upgrade'],
     }),
     zh: (p) => ({
       what: '从 1.37 起，SELinux 标签不同的 Pod 在同一节点上共用 CSI 卷时可能无法启动',
-      found: `${some(p.nodes, '、')} 启用了 SELinux`,
+      found: `${truncatedList(p.nodes, '、')} 启用了 SELinux`,
       expected: '共用一个卷的 Pod 使用相同的 SELinux 标签',
       remedies: ['请在升级前将这些 Pod 的 securityContext.seLinuxChangePolicy 设为 Recursive'],
     }),
@@ -370,7 +370,7 @@ export const upgradeProblems = {
   'upgrade.edited-manifests': kind<{ paths: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Manifests of the control plane were edited by hand, and the upgrade writes them anew from the spec',
+      what: 'Manifests of the control plane were edited by hand, and the upgrade regenerates them from the spec',
       found: list(p.paths),
       expected: 'manifests as kubeadm wrote them',
       remedies: [
@@ -392,7 +392,7 @@ export const upgradeProblems = {
     retry: false,
     en: (p) => ({
       what: 'Clients use APIs that the new version removes',
-      found: `${some(p.apis)}, since this API server started ${p.hours} h ago`,
+      found: `${truncatedList(p.apis)}, since this API server started ${p.hours} h ago`,
       expected: 'APIs that the new version serves',
       remedies: [
         'Update those clients and manifests first. In an audit log their requests have the annotation k8s.io/removed-release',
@@ -400,7 +400,7 @@ export const upgradeProblems = {
     }),
     zh: (p) => ({
       what: '有客户端在使用新版本已移除的 API',
-      found: `${some(p.apis, '、')}（自该 API server 于 ${p.hours} 小时前启动以来）`,
+      found: `${truncatedList(p.apis, '、')}（自该 API server 于 ${p.hours} 小时前启动以来）`,
       expected: '新版本仍提供的 API',
       remedies: ['请先更新这些客户端和清单。审计日志中，它们的请求带有注解 k8s.io/removed-release'],
     }),
@@ -424,13 +424,13 @@ export const upgradeProblems = {
     retry: false,
     en: (p) => ({
       what: 'Workloads with a single replica are down while their node is drained',
-      found: some(p.workloads),
+      found: truncatedList(p.workloads),
       expected: 'two replicas and a disruption budget, for what must stay up',
       remedies: ['Scale them up first, or accept the interruption'],
     }),
     zh: (p) => ({
       what: '只有一个副本的工作负载在节点排空期间会中断',
-      found: some(p.workloads, '、'),
+      found: truncatedList(p.workloads, '、'),
       expected: '不能中断的服务至少有两个副本，并配置 PodDisruptionBudget',
       remedies: ['请先扩容，或接受这次中断'],
     }),
@@ -460,7 +460,7 @@ export const upgradeProblems = {
   'bundle.no-delta': kind<{ path: string }>({
     retry: false,
     en: (p) => ({
-      what: 'The bundle is whole, and needs no base',
+      what: 'The bundle is complete, and needs no base',
       found: p.path,
       expected: 'a delta',
       remedies: ['Use it as it is, or check the order of the two files'],
@@ -476,13 +476,13 @@ export const upgradeProblems = {
     retry: false,
     en: (p) => ({
       what: 'The delta was made for another base',
-      found: `${p.path} lacks ${some(p.parts)}`,
+      found: `${p.path} lacks ${truncatedList(p.parts)}`,
       expected: 'the bundle that the delta was made with',
       remedies: ['Choose that bundle, or bring the whole new one'],
     }),
     zh: (p) => ({
       what: '增量包是基于另一个离线包制作的',
-      found: `${p.path} 缺少 ${some(p.parts, '、')}`,
+      found: `${p.path} 缺少 ${truncatedList(p.parts, '、')}`,
       expected: '制作增量包时所用的离线包',
       remedies: ['请选择那个离线包，或带来完整的新离线包'],
     }),

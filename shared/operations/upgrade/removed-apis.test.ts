@@ -5,16 +5,16 @@ import { removedApisIn } from './removed-apis.ts';
 const line = (resource: string, release: string, subresource = '', group = 'flowcontrol.apiserver.k8s.io'): string =>
   `apiserver_requested_deprecated_apis{group="${group}",removed_release="${release}",resource="${resource}",subresource="${subresource}",version="v1beta3"} 1`;
 const api = (resource: string): string => `flowcontrol.apiserver.k8s.io/v1beta3 ${resource}`;
-const good = line('flowschemas', '1.32');
+const validLine = line('flowschemas', '1.32');
 
-describe('requested APIs', () => {
-  test('count from the version that removes them', () => {
-    expect(removedApisIn(good, 31)).toEqual([]);
-    for (const minor of [32, 37]) expect(removedApisIn(good, minor)).toEqual([{ api: api('flowschemas'), minor: 32 }]);
+describe("removed APIs in the API server's metrics", () => {
+  test('are reported from the version that removes them', () => {
+    expect(removedApisIn(validLine, 31)).toEqual([]);
+    for (const minor of [32, 37]) expect(removedApisIn(validLine, minor)).toEqual([{ api: api('flowschemas'), minor: 32 }]);
   });
 
-  test('are named once for all subresources, earliest first', () => {
-    const metrics = [line('a', '1.34'), good, line('flowschemas', '1.32', 'status')].join('\r\n');
+  test('are reported once for all subresources, earliest removal first', () => {
+    const metrics = [line('a', '1.34'), validLine, line('flowschemas', '1.32', 'status')].join('\r\n');
     expect(removedApisIn(metrics, 34)).toEqual([
       { api: api('flowschemas'), minor: 32 },
       { api: api('a'), minor: 34 },
@@ -26,16 +26,16 @@ describe('requested APIs', () => {
   });
 
   test.each([
-    ['no planned removal', line('flowschemas', '')],
+    ['an API without a planned removal', line('flowschemas', '')],
     ['another major version', line('flowschemas', '2.0')],
-    ['a comment', `# ${good}`],
-    ['another metric', good.replace('apis{', 'apis_total{')],
-    ['a gauge of zero', good.replace('} 1', '} 0')],
-    ['a line that was cut off', good.slice(0, -2)],
-    ['no resource', line('', '1.32')],
+    ['a comment', `# ${validLine}`],
+    ['another metric', validLine.replace('apis{', 'apis_total{')],
+    ['a gauge of zero', validLine.replace('} 1', '} 0')],
+    ['a line that was cut off', validLine.slice(0, -2)],
+    ['a line without a resource', line('', '1.32')],
     ['a control sequence', line('\u001B[2Jflowschemas', '1.32')],
     ['a very long line', line('a'.repeat(1_000_000), '1.32')],
-  ])('are not read from %s', (_, text) => {
+  ])('are not parsed from %s', (_, text) => {
     expect(removedApisIn(text, 37)).toEqual([]);
   });
 
@@ -47,7 +47,7 @@ describe('requested APIs', () => {
     const minor = fc.integer({ min: 28, max: 40 });
     const noise = fc.oneof(
       fc.string(),
-      fc.nat(good.length - 1).map((length) => good.slice(0, length)),
+      fc.nat(validLine.length - 1).map((length) => validLine.slice(0, length)),
     );
     fc.assert(
       fc.property(fc.array(fc.oneof(minor, noise), { maxLength: 40 }), minor, (items, target) => {

@@ -7,9 +7,9 @@ export interface RemovedApi {
 
 const metric = 'apiserver_requested_deprecated_apis{';
 
-/** Far above what an API server writes. They keep a host from filling the memory or the screen. */
-const longestLine = 1024;
-const mostApis = 200;
+/** These limits are far above what an API server writes, and keep a host from filling the memory or the screen. */
+const maxLineLength = 1024;
+const maxApis = 200;
 
 /**
  * The APIs that clients have requested from an API server since it started, and that `toMinor` no longer serves, earliest first.
@@ -17,19 +17,22 @@ const mostApis = 200;
  */
 export function removedApisIn(metrics: string, toMinor: number): RemovedApi[] {
   const found = new Map<string, number>();
-  for (let start = 0; start < metrics.length && found.size < mostApis;) {
+  for (let start = 0; start < metrics.length && found.size < maxApis;) {
     const newline = metrics.indexOf('\n', start);
     const end = newline < 0 ? metrics.length : newline;
-    const fits = end - start <= longestLine && metrics.startsWith(metric, start);
-    const one = fits ? requested(metrics.slice(start + metric.length, end)) : undefined;
-    if (one && one.minor <= toMinor) found.set(one.api, Math.min(one.minor, found.get(one.api) ?? one.minor));
+    const fits = end - start <= maxLineLength && metrics.startsWith(metric, start);
+    const removed = fits ? parseSample(metrics.slice(start + metric.length, end)) : undefined;
+    if (removed && removed.minor <= toMinor)
+      found.set(removed.api, Math.min(removed.minor, found.get(removed.api) ?? removed.minor));
     start = end + 1;
   }
   return [...found].map(([api, minor]) => ({ api, minor })).sort((a, b) => a.minor - b.minor || (a.api < b.api ? -1 : 1));
 }
 
-/** Reads what follows the metric's name: `group="…",…} 1`. No label of this metric has a comma, a brace or a quote in its value. */
-function requested(sample: string): RemovedApi | undefined {
+/**
+ * Parses what follows the metric's name: `group="…",…} 1`. No label of this metric has a comma, a brace or a quote in its value.
+ */
+function parseSample(sample: string): RemovedApi | undefined {
   const [labels = '', value = ''] = sample.split('} ');
   if (Number(value.split(' ')[0]) !== 1) return undefined;
   const pairs = labels.split(',');

@@ -23,43 +23,43 @@ const removedByEtcd: Readonly<Record<number, RegExp>> = {
   37: /^experimental-/,
 };
 
-/** The maps below `merge.kubeadm` that name flags or feature gates. */
-const places: Readonly<Record<string, Check>> = {
-  'cluster.apiServer.extraArgs': argumentsOf('kube-apiserver'),
-  'cluster.controllerManager.extraArgs': argumentsOf('kube-controller-manager'),
-  'cluster.scheduler.extraArgs': argumentsOf('kube-scheduler'),
+/** The maps under `merge.kubeadm` that hold flags or feature gates, each with its check. */
+const checksByPath: Readonly<Record<string, Check>> = {
+  'cluster.apiServer.extraArgs': argumentsCheck('kube-apiserver'),
+  'cluster.controllerManager.extraArgs': argumentsCheck('kube-controller-manager'),
+  'cluster.scheduler.extraArgs': argumentsCheck('kube-scheduler'),
   'cluster.etcd.local.extraArgs': (flags, { minor }) =>
     namesOf(flags)
       .filter((name) => removedByEtcd[minor]?.test(name))
       .map((name) => ({ kind: 'flag', name })),
-  'cluster.featureGates': (gates, { kubeadmGates }) => among('gate', namesOf(gates), kubeadmGates),
-  'init.nodeRegistration.kubeletExtraArgs': argumentsOf('kubelet'),
-  'join.nodeRegistration.kubeletExtraArgs': argumentsOf('kubelet'),
-  'kubelet.featureGates': featureGates,
-  'kubeProxy.featureGates': featureGates,
+  'cluster.featureGates': (gates, { kubeadmGates }) => matchRemoved('gate', namesOf(gates), kubeadmGates),
+  'init.nodeRegistration.kubeletExtraArgs': argumentsCheck('kubelet'),
+  'join.nodeRegistration.kubeletExtraArgs': argumentsCheck('kubelet'),
+  'kubelet.featureGates': checkFeatureGates,
+  'kubeProxy.featureGates': checkFeatureGates,
 };
 
 /**
- * The site's own settings that a minor version after `fromMinor`, up to `toMinor`, refuses, earliest first. A gate that is locked and
- * later removed on the way is named for each.
+ * Finds the spec's settings that a minor version after `fromMinor`, up to `toMinor`, rejects, earliest first. A gate that is
+ * first locked and then removed is reported twice.
  */
 export function removedSettings(spec: ClusterSpec, fromMinor: number, toMinor: number): RemovedSetting[] {
-  const site = argumentsAsMaps(spec.merge.kubeadm);
+  const overrides = argumentsAsMaps(spec.merge.kubeadm);
   return removals
     .filter(({ minor }) => minor > fromMinor && minor <= toMinor)
     .flatMap((removal) =>
-      Object.entries(places).flatMap(([place, check]) =>
-        check(entriesAt(site, place), removal).map(({ kind, name }) => ({
+      Object.entries(checksByPath).flatMap(([mapPath, check]) =>
+        check(entriesAt(overrides, mapPath), removal).map(({ kind, name }) => ({
           kind,
           name,
-          path: `merge.kubeadm.${place}`,
+          path: `merge.kubeadm.${mapPath}`,
           minor: removal.minor,
         })),
       ),
     );
 }
 
-/** The same for the flags of a kubelet that come from elsewhere than the spec. */
+/** Finds removed kubelet flags that are set outside the spec. */
 export const removedKubeletFlags = (
   flags: readonly Entry[],
   fromMinor: number,
@@ -67,11 +67,11 @@ export const removedKubeletFlags = (
 ): Omit<RemovedSetting, 'path'>[] =>
   removals
     .filter(({ minor }) => minor > fromMinor && minor <= toMinor)
-    .flatMap((removal) => argumentsOf('kubelet')(flags, removal).map((found) => ({ ...found, minor: removal.minor })));
+    .flatMap((removal) => argumentsCheck('kubelet')(flags, removal).map((found) => ({ ...found, minor: removal.minor })));
 
 /** One entry for each value of a repeated flag, and none for null, which deletes a setting. */
-export function entriesAt(site: Json, place: string): Entry[] {
-  const map = place.split('.').reduce<Json | undefined>((value, key) => (isObject(value) ? value[key] : undefined), site);
+export function entriesAt(overrides: Json, mapPath: string): Entry[] {
+  const map = mapPath.split('.').reduce<Json | undefined>((value, key) => (isObject(value) ? value[key] : undefined), overrides);
   return Object.entries(isObject(map) ? map : {}).flatMap(([name, value]) =>
     (Array.isArray(value) ? value : [value])
       .filter((one) => one !== null)
@@ -81,38 +81,38 @@ export function entriesAt(site: Json, place: string): Entry[] {
 
 const namesOf = (entries: readonly Entry[]): string[] => entries.map(([name]) => name);
 
-const among = (kind: Found['kind'], names: readonly string[], removed: readonly string[]): Found[] =>
+const matchRemoved = (kind: Found['kind'], names: readonly string[], removed: readonly string[]): Found[] =>
   [...new Set(names)].filter((name) => removed.includes(name)).map((name) => ({ kind, name }));
 
-function argumentsOf(program: Program): Check {
+function argumentsCheck(component: Program): Check {
   return (entries, removal) => {
-    // Kubernetes' programs read an underscore in the name of a flag as a dash
+    // Kubernetes components read an underscore in the name of a flag as a dash
     const flags = entries.map(([name, value]): Entry => [name.replaceAll('_', '-'), value]);
-    const itemsOf = (...names: string[]): string[] =>
+    const splitFlagValues = (...names: string[]): string[] =>
       flags.flatMap(([name, value]) => (names.includes(name) ? value.split(',').map((item) => item.trim()) : []));
-    const plugins = itemsOf('enable-admission-plugins', 'disable-admission-plugins');
+    const plugins = splitFlagValues('enable-admission-plugins', 'disable-admission-plugins');
     return [
-      ...among('flag', namesOf(flags), removal.flags[program]),
-      ...featureGates(itemsOf('feature-gates').map(gateIn), removal),
-      ...among('admission-plugin', plugins, removal.admissionPlugins),
+      ...matchRemoved('flag', namesOf(flags), removal.flags[component]),
+      ...checkFeatureGates(splitFlagValues('feature-gates').map(gateIn), removal),
+      ...matchRemoved('admission-plugin', plugins, removal.admissionPlugins),
     ];
   };
 }
 
-/** An item of `--feature-gates`: `Name=true`, or `kube:Name=true`. */
+/** Parses an item of `--feature-gates`: `Name=true`, or `kube:Name=true`. */
 export function gateIn(item: string): Entry {
   const [name = '', value = ''] = item.replace(/^kube:/, '').split('=');
   return [name.trim(), value.trim()];
 }
 
-function featureGates(gates: readonly Entry[], removal: Removal): Found[] {
-  // of a gate that is given twice, the last value counts
+function checkFeatureGates(gates: readonly Entry[], removal: Removal): Found[] {
+  // if a gate is set twice, the last value wins
   const last = [...new Map(gates)];
   const setTo = (...spellings: string[]): string[] =>
     namesOf(last.filter(([, value]) => spellings.includes(value.toLowerCase())));
   return [
-    ...among('gate', namesOf(last), removal.gates),
-    ...among('locked-gate', setTo('false', 'f', '0'), removal.lockedGates.true),
-    ...among('locked-gate', setTo('true', 't', '1'), removal.lockedGates.false),
+    ...matchRemoved('gate', namesOf(last), removal.gates),
+    ...matchRemoved('locked-gate', setTo('false', 'f', '0'), removal.lockedGates.true),
+    ...matchRemoved('locked-gate', setTo('true', 't', '1'), removal.lockedGates.false),
   ];
 }

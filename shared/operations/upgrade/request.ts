@@ -4,13 +4,13 @@ import { bundleFields } from '../bundle-fields.ts';
 import { drainFields } from '../drain-fields.ts';
 import { monitorFields } from '../monitor-fields.ts';
 
-/** The cluster gets the versions of a bundle. */
+/** Upgrades the cluster to the versions of a bundle. */
 export const upgradeRequest = z.object({
   operation: z.literal('upgrade'),
   ...bundleFields,
   ...drainFields,
   ...monitorFields,
-  /** How many workers are upgraded at once, after a first one alone. By default a tenth. */
+  /** How many workers are upgraded at once, after a single canary. By default a tenth of them. */
   batch: z.int().min(1).max(limits.nodes).optional(),
   /** Manifests of the control plane that were edited by hand may be overwritten. */
   discardEdits: z.boolean().optional(),

@@ -9,18 +9,18 @@ import type { Installed } from './installed.ts';
 import { type Entry, removedKubeletFlags } from './removed-settings.ts';
 import type { AnswerTo, HostQuery } from '../queries.ts';
 
-// What the site has to do by hand before an upgrade: the urgent upgrade notes of Kubernetes, and the kubelet flags that are the site's own.
+// What the operator must do by hand before an upgrade: Kubernetes' urgent upgrade notes, and kubelet flags set outside the spec.
 
-const ofDra = ['resourceclaims', 'resourceclaimtemplates', 'resourceslices'];
+const draResources = ['resourceclaims', 'resourceclaimtemplates', 'resourceslices'];
 
 /** Alpha APIs whose stored objects the version `minor` cannot read. After `storedUntil` new objects are stored in a version that it can. */
 const alphaApis = [
-  { api: 'resource.k8s.io/v1alpha2', resources: [...ofDra, 'resourceclasses'], minor: 31, storedUntil: 30 },
-  { api: 'resource.k8s.io/v1alpha3', resources: [...ofDra, 'deviceclasses'], minor: 34, storedUntil: 31 },
+  { api: 'resource.k8s.io/v1alpha2', resources: [...draResources, 'resourceclasses'], minor: 31, storedUntil: 30 },
+  { api: 'resource.k8s.io/v1alpha3', resources: [...draResources, 'deviceclasses'], minor: 34, storedUntil: 31 },
   { api: 'scheduling.k8s.io/v1alpha2', resources: ['workloads', 'podgroups'], minor: 37, storedUntil: 36 },
 ] as const;
 
-const crosses = ({ spec, bundle }: FoundCluster, minor: number): boolean =>
+const crossesMinor = ({ spec, bundle }: FoundCluster, minor: number): boolean =>
   minorOf(spec.kubernetes.version) < minor && minor <= minorOf(bundle?.kubernetes ?? '');
 
 const objectsQuery = (api: string, resource: string): string[] => [
@@ -29,14 +29,14 @@ const objectsQuery = (api: string, resource: string): string[] => [
   '--raw',
   `/apis/${api}/${resource}?limit=1`,
 ];
-const someObjects = z.object({ items: z.array(z.unknown()).min(1) });
+const nonEmptyList = z.object({ items: z.array(z.unknown()).min(1) });
 
 /** In the order in which the kubelet's unit reads them. */
 const environmentFiles = ['/etc/sysconfig/kubelet', '/etc/default/kubelet'];
 
 export const requiredActionQueries = (cluster: FoundCluster): HostQuery[] => [
   ...alphaApis
-    .filter(({ minor }) => crosses(cluster, minor))
+    .filter(({ minor }) => crossesMinor(cluster, minor))
     .flatMap(({ api, resources }) =>
       resources.map((resource) => ({ host: cluster.first.name, argv: objectsQuery(api, resource) })),
     ),
@@ -52,24 +52,24 @@ export function requiredActions(
     // an API that is not served answers with an error
     const found = resources.filter(
       (resource) =>
-        someObjects.safeParse(jsonIn(answerTo({ host: cluster.first.name, argv: objectsQuery(api, resource) }).output)).success,
+        nonEmptyList.safeParse(jsonIn(answerTo({ host: cluster.first.name, argv: objectsQuery(api, resource) }).output)).success,
     );
     const isCertain = minorOf(cluster.spec.kubernetes.version) <= storedUntil;
     return found.length === 0
       ? []
-      : [{ isCertain, one: problem('upgrade.alpha-objects', { api, resources: found, version: `1.${minor}` }) }];
+      : [{ isCertain, finding: problem('upgrade.alpha-objects', { api, resources: found, version: `1.${minor}` }) }];
   });
   const withSelinux = cluster.nodes
     .filter(({ facts }) => facts.selinux === 'enforcing' || facts.selinux === 'permissive')
     .map(({ name }) => name);
   return {
     refused: [
-      ...stored.filter(({ isCertain }) => isCertain).map(({ one }) => one),
+      ...stored.filter(({ isCertain }) => isCertain).map(({ finding }) => finding),
       ...installed.flatMap((one) => removedExtraArgs(cluster, one, answerTo)),
     ],
     warnings: [
-      ...stored.filter(({ isCertain }) => !isCertain).map(({ one }) => one),
-      ...(crosses(cluster, 37) && withSelinux.length > 0 ? [problem('upgrade.selinux-mount', { nodes: withSelinux })] : []),
+      ...stored.filter(({ isCertain }) => !isCertain).map(({ finding }) => finding),
+      ...(crossesMinor(cluster, 37) && withSelinux.length > 0 ? [problem('upgrade.selinux-mount', { nodes: withSelinux })] : []),
     ],
   };
 }
@@ -81,7 +81,7 @@ function removedExtraArgs(
 ): Problem[] {
   const assigned = environmentFiles.map((path) => ({
     path,
-    flags: extraArgsIn(answerTo({ host: node.name, argv: ['cat', path] }).output),
+    flags: parseExtraArgs(answerTo({ host: node.name, argv: ['cat', path] }).output),
   }));
   const { path = '', flags = [] } = assigned.findLast((file) => file.flags !== undefined) ?? {};
   return removedKubeletFlags(flags, minorOf(kubelet), minorOf(bundle?.kubernetes ?? '')).map(({ kind, name, minor }) =>
@@ -90,7 +90,7 @@ function removedExtraArgs(
 }
 
 /** The flags in the last assignment of KUBELET_EXTRA_ARGS in an EnvironmentFile of systemd; undefined if it has none. */
-function extraArgsIn(text: string): Entry[] | undefined {
+function parseExtraArgs(text: string): Entry[] | undefined {
   // quotes and backslashes continue a value in the next line
   const assignments = text
     .slice(0, 65_536)
@@ -99,8 +99,8 @@ function extraArgsIn(text: string): Entry[] | undefined {
     .at(-1)?.[1]
     ?.replace(/\\\r?\n|["'\\]/g, '')
     .split(/\s+/);
-  return words?.flatMap((word, at): Entry[] => {
-    const [, name, value = words[at + 1] ?? ''] = /^--([\w-]+)(?:=(.*))?$/.exec(word) ?? [];
+  return words?.flatMap((word, index): Entry[] => {
+    const [, name, value = words[index + 1] ?? ''] = /^--([\w-]+)(?:=(.*))?$/.exec(word) ?? [];
     return name === undefined ? [] : [[name, value]];
   });
 }

@@ -14,21 +14,21 @@ const codesOf = ({ warnings }: ReturnType<typeof upgradeSettings>): string[] => 
 test.each([
   ['a flag of the kubelet', { init: { nodeRegistration: { kubeletExtraArgs: { pod_infra_container_image: 'a/pause' } } } }],
   [
-    'the same in a list',
+    'a flag of the kubelet in list form',
     { join: { nodeRegistration: { kubeletExtraArgs: [{ name: 'pod-infra-container-image', value: 'a/pause' }] } } },
   ],
-  ["a gate of kubeadm's", { cluster: { featureGates: { EtcdLearnerMode: true } } }],
+  ['a feature gate of kubeadm', { cluster: { featureGates: { EtcdLearnerMode: true } } }],
   [
     'an experimental flag of etcd',
     { cluster: { etcd: { local: { extraArgs: { 'experimental-compaction-batch-limit': '500' } } } } },
   ],
-])('a removed setting that no apply can delete is dropped and named: %s', (_, kubeadm) => {
+])('drops and reports a removed setting that an apply cannot delete: %s', (_, kubeadm) => {
   const recorded = withKubeadm(kubeadm);
   const settings = upgradeSettings(recorded, recorded, 32, 37);
   expect([settings.spec, codesOf(settings)]).toEqual([plain, ['upgrade.dropped-setting']]);
 });
 
-test('of several gates only the removed one goes, also from the flags that kubeadm wrote', () => {
+test('drops only the removed feature gate from a list, also in kubeadm-flags.env', () => {
   const withGates = (gates: string) =>
     withKubeadm({ join: { nodeRegistration: { kubeletExtraArgs: { 'feature-gates': gates, v: '2' } } } });
   const recorded = withGates('BtreeWatchCache=true,Other=true');
@@ -40,7 +40,7 @@ test('of several gates only the removed one goes, also from the flags that kubea
   );
 });
 
-test('corrections are taken and named; what an upgrade cannot change is named and left', () => {
+test('applies and reports corrected settings, and reports those that an upgrade cannot change', () => {
   const recorded = withKubeadm({
     cluster: {
       apiServer: { extraArgs: { 'runtime-config': 'a/v1alpha1=true' } },

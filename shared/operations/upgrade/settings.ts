@@ -7,61 +7,62 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { argumentsAsMaps } from '../../templates/arguments.ts';
 import { type Entry, entriesAt, gateIn, type RemovedSetting, removedSettings } from './removed-settings.ts';
 
-// No apply works in an unfinished upgrade, and none changes what kubeadm was started with. So an upgrade corrects these settings itself.
+// An apply is refused during an unfinished upgrade, and never changes kubeadm's init and join settings. So an upgrade corrects
+// these settings itself.
 
-/** The places below `merge.kubeadm` that an upgrade takes from the operator's spec. */
-const correctable = ['cluster.apiServer', 'cluster.controllerManager', 'cluster.scheduler', 'kubelet'];
-/** Not these inside them: they need a new certificate, or a kubelet without its state. */
-const excepted = ['cluster.apiServer.certSANs', 'kubelet.cpuManagerPolicy', 'kubelet.memoryManagerPolicy'];
-const kubeletPlaces = ['init.nodeRegistration.kubeletExtraArgs', 'join.nodeRegistration.kubeletExtraArgs'];
-/** The places that no apply changes. An upgrade only deletes from them. */
-const fixed = [...kubeletPlaces, 'cluster.featureGates', 'cluster.etcd.local.extraArgs'];
+/** The paths under `merge.kubeadm` that an upgrade takes from the operator's spec. */
+const correctablePaths = ['cluster.apiServer', 'cluster.controllerManager', 'cluster.scheduler', 'kubelet'];
+/** Exceptions within those paths: they need a new certificate, or a reset of the kubelet's state. */
+const excludedPaths = ['cluster.apiServer.certSANs', 'kubelet.cpuManagerPolicy', 'kubelet.memoryManagerPolicy'];
+const kubeletArgPaths = ['init.nodeRegistration.kubeletExtraArgs', 'join.nodeRegistration.kubeletExtraArgs'];
+/** The paths that an apply cannot change. An upgrade only deletes from them. */
+const immutablePaths = [...kubeletArgPaths, 'cluster.featureGates', 'cluster.etcd.local.extraArgs'];
 
 const prefix = 'merge.kubeadm.';
 
-const valueAt = ({ merge }: ClusterSpec, place: string): Json | undefined =>
-  place.split('.').reduce<Json | undefined>((value, key) => (isObject(value) ? value[key] : undefined), merge.kubeadm);
+const valueAt = ({ merge }: ClusterSpec, keyPath: string): Json | undefined =>
+  keyPath.split('.').reduce<Json | undefined>((value, key) => (isObject(value) ? value[key] : undefined), merge.kubeadm);
 
-const flagsAt = ({ merge }: ClusterSpec, place: string): Entry[] => entriesAt(argumentsAsMaps(merge.kubeadm), place);
+const flagsAt = ({ merge }: ClusterSpec, keyPath: string): Entry[] => entriesAt(argumentsAsMaps(merge.kubeadm), keyPath);
 
-/** Undefined deletes the value, and the maps that this leaves empty. */
+/** Sets a nested value. Undefined deletes the value, and any maps that become empty. */
 function withValue(map: JsonObject, [key = '', ...rest]: readonly string[], value: Json | undefined): JsonObject {
-  const { [key]: former, ...others } = map;
-  const inner = rest.length === 0 ? value : withValue(isObject(former) ? former : {}, rest, value);
+  const { [key]: previous, ...others } = map;
+  const inner = rest.length === 0 ? value : withValue(isObject(previous) ? previous : {}, rest, value);
   const isEmpty = inner === undefined || (rest.length > 0 && isObject(inner) && Object.keys(inner).length === 0);
   return isEmpty ? others : { ...map, [key]: inner };
 }
 
-function withPlace(spec: ClusterSpec, place: string, value: Json | undefined): ClusterSpec {
-  if (JSON.stringify(valueAt(spec, place)) === JSON.stringify(value)) return spec;
+function withSetting(spec: ClusterSpec, keyPath: string, value: Json | undefined): ClusterSpec {
+  if (JSON.stringify(valueAt(spec, keyPath)) === JSON.stringify(value)) return spec;
   const kubeadm = {
     init: {},
     cluster: {},
     join: {},
     kubelet: {},
     kubeProxy: {},
-    ...withValue(spec.merge.kubeadm, place.split('.'), value),
+    ...withValue(spec.merge.kubeadm, keyPath.split('.'), value),
   };
   return { ...spec, merge: { ...spec.merge, kubeadm } };
 }
 
-/** The recorded spec with what an upgrade can take of the operator's. */
-function corrected(recorded: ClusterSpec, wanted: ClusterSpec): ClusterSpec {
-  const onlyDeletes = (place: string): boolean => {
-    const before = flagsAt(recorded, place).map(String);
-    return flagsAt(wanted, place).every((entry) => before.includes(String(entry)));
+/** Merges the correctable settings of the operator's spec into the recorded spec. */
+function mergeCorrections(recorded: ClusterSpec, wanted: ClusterSpec): ClusterSpec {
+  const onlyDeletes = (keyPath: string): boolean => {
+    const before = flagsAt(recorded, keyPath).map(String);
+    return flagsAt(wanted, keyPath).every((entry) => before.includes(String(entry)));
   };
-  const taken = [...correctable, ...fixed.filter(onlyDeletes)].reduce(
-    (spec, place) => withPlace(spec, place, valueAt(wanted, place)),
+  const merged = [...correctablePaths, ...immutablePaths.filter(onlyDeletes)].reduce(
+    (spec, keyPath) => withSetting(spec, keyPath, valueAt(wanted, keyPath)),
     recorded,
   );
-  return excepted.reduce((spec, place) => withPlace(spec, place, valueAt(recorded, place)), taken);
+  return excludedPaths.reduce((spec, keyPath) => withSetting(spec, keyPath, valueAt(recorded, keyPath)), merged);
 }
 
 /** The spec without a removed setting. A list of flags stays a list, as the operator's own spec has it. */
-function without(spec: ClusterSpec, { kind, name, path }: RemovedSetting): ClusterSpec {
-  const place = path.slice(prefix.length);
-  const kept = (key: string, value: Json): Json | undefined => {
+function dropSetting(spec: ClusterSpec, { kind, name, path }: RemovedSetting): ClusterSpec {
+  const keyPath = path.slice(prefix.length);
+  const filterValue = (key: string, value: Json): Json | undefined => {
     const flag = key.replaceAll('_', '-');
     if (flag === name) return undefined;
     if (kind === 'flag' || flag !== 'feature-gates' || typeof value !== 'string') return value;
@@ -72,20 +73,20 @@ function without(spec: ClusterSpec, { kind, name, path }: RemovedSetting): Clust
         .join(',') || undefined
     );
   };
-  const given = valueAt(spec, place);
-  if (Array.isArray(given)) {
-    const items = given.flatMap((item): Json[] => {
+  const current = valueAt(spec, keyPath);
+  if (Array.isArray(current)) {
+    const items = current.flatMap((item): Json[] => {
       if (!isObject(item) || typeof item['name'] !== 'string') return [item];
-      const value = kept(item['name'], item['value'] ?? '');
+      const value = filterValue(item['name'], item['value'] ?? '');
       return value === undefined ? [] : [{ ...item, value }];
     });
-    return withPlace(spec, place, items.length > 0 ? items : undefined);
+    return withSetting(spec, keyPath, items.length > 0 ? items : undefined);
   }
-  const entries = Object.entries(isObject(given) ? given : {}).flatMap(([key, former]) => {
-    const value = kept(key, former);
+  const entries = Object.entries(isObject(current) ? current : {}).flatMap(([key, previous]) => {
+    const value = filterValue(key, previous);
     return value === undefined ? [] : [[key, value] as const];
   });
-  return withPlace(spec, place, entries.length > 0 ? Object.fromEntries(entries) : undefined);
+  return withSetting(spec, keyPath, entries.length > 0 ? Object.fromEntries(entries) : undefined);
 }
 
 /** The settings that an upgrade writes. */
@@ -98,15 +99,17 @@ export interface UpgradeSettings {
 
 /** Takes the operator's corrections, and drops the removed settings that no apply could remove. */
 export function upgradeSettings(recorded: ClusterSpec, wanted: ClusterSpec, fromMinor: number, toMinor: number): UpgradeSettings {
-  const taken = corrected(recorded, wanted);
+  const merged = mergeCorrections(recorded, wanted);
   const pathsBetween = (a: ClusterSpec, b: ClusterSpec): string[] =>
     differencesOf(a, b, [])
       .map(({ path }) => path)
       .filter((path) => path.startsWith('merge.'));
-  const [changed, ignored] = [pathsBetween(recorded, taken), pathsBetween(taken, wanted)];
-  const dropped = removedSettings(taken, fromMinor, toMinor).filter(({ path }) => fixed.includes(path.slice(prefix.length)));
+  const [changed, ignored] = [pathsBetween(recorded, merged), pathsBetween(merged, wanted)];
+  const dropped = removedSettings(merged, fromMinor, toMinor).filter(({ path }) =>
+    immutablePaths.includes(path.slice(prefix.length)),
+  );
   return {
-    spec: dropped.reduce(without, taken),
+    spec: dropped.reduce(dropSetting, merged),
     isReconfigured: changed.some((path) => isFollowed(changeableOf({ path, node: undefined }))),
     warnings: [
       ...(changed.length > 0 ? [problem('upgrade.changed-settings', { paths: changed })] : []),
@@ -116,14 +119,15 @@ export function upgradeSettings(recorded: ClusterSpec, wanted: ClusterSpec, from
   };
 }
 
-/** The words in kubeadm-flags.env that the upgrade's settings no longer have, each with what replaces it. */
+/** The flags in kubeadm-flags.env that the upgrade's settings no longer have, each with its replacements. */
 export const changedKubeletFlags = (recorded: ClusterSpec, spec: ClusterSpec): Map<string, string[]> =>
   new Map(
-    kubeletPlaces.flatMap((place) => {
-      const wordsOf = (of: ClusterSpec): string[] => flagsAt(of, place).map(([name, value]) => `--${name}=${value}`);
-      const [before, after] = [wordsOf(recorded), wordsOf(spec)];
-      const successorsOf = (word: string): string[] =>
-        after.filter((one) => !before.includes(one) && one.split('=')[0] === word.split('=')[0]);
-      return before.filter((word) => !after.includes(word)).map((word) => [word, successorsOf(word)] as const);
+    kubeletArgPaths.flatMap((keyPath) => {
+      const formatFlags = (source: ClusterSpec): string[] =>
+        flagsAt(source, keyPath).map(([name, value]) => `--${name}=${value}`);
+      const [before, after] = [formatFlags(recorded), formatFlags(spec)];
+      const findReplacements = (flag: string): string[] =>
+        after.filter((one) => !before.includes(one) && one.split('=')[0] === flag.split('=')[0]);
+      return before.filter((flag) => !after.includes(flag)).map((flag) => [flag, findReplacements(flag)] as const);
     }),
   );

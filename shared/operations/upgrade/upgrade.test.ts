@@ -24,7 +24,7 @@ import { upgrade } from './upgrade.ts';
 import { planWith } from '../queries.fixture.ts';
 
 /** The cluster with a bundle of 1.37.3 and etcd 3.7.0, which was built for an upgrade from `from`. */
-function target(
+function buildTargetSite(
   from: string,
   {
     workers = 1,
@@ -34,17 +34,17 @@ function target(
 ): Site {
   const wanted = withVersion(spec, '1.37.3');
   const { parts, ...bundle } = bundleOf(wanted);
-  const between = waypoints(from, '1.37.3') ?? expect.unreachable();
-  const like = (kind: string, change: object) => ({ ...parts.find((part) => part.kind === kind), ...change }) as BundlePart;
+  const intermediate = waypoints(from, '1.37.3') ?? expect.unreachable();
+  const clonePart = (kind: string, change: object) => ({ ...parts.find((part) => part.kind === kind), ...change }) as BundlePart;
   return siteOf(wanted, clusterUid, factsOfAll(wanted, { w1: facts }), {
     ...bundle,
     parts: [
       ...parts
         .map((part) => (part.name === 'etcd' ? { ...part, version: '3.7.0' } : part))
         .map((part) => ({ ...part, name: part.name.replace('/coredns:1.0', '/coredns:v1.14.6') })),
-      ...waypointPrograms(between).map(({ name, version }) => like('binary', { name: versioned(name, version) })),
-      ...controlPlaneImages('1.37.3').map((name) => like('image', { name })),
-      ...waypointImages(between).map(({ name }) => like('image', { name })),
+      ...waypointPrograms(intermediate).map(({ name, version }) => clonePart('binary', { name: versioned(name, version) })),
+      ...controlPlaneImages('1.37.3').map((name) => clonePart('image', { name })),
+      ...waypointImages(intermediate).map(({ name }) => clonePart('image', { name })),
     ],
   });
 }
@@ -55,9 +55,9 @@ const installed = (site: Site, version: string, etcd = '3.6.5', change: Record<s
     ...{ controlPlane: node.master ? [version] : [], etcd: node.master ? etcd : undefined, ...change[node.name] },
   }));
 
-describe('the path', () => {
-  const site = target('1.34');
-  test('has each minor version, and the patch that etcd needs first', () => {
+describe('the upgrade path', () => {
+  const site = buildTargetSite('1.34');
+  test('includes each minor version, and the etcd patch release that is required first', () => {
     expect(pathOf(site, installed(site, '1.34.4'))).toMatchObject({
       kubernetes: ['1.35.12', '1.36.8', '1.37.3'],
       etcd: ['3.6.16', '3.7.0'],
@@ -65,7 +65,7 @@ describe('the path', () => {
     expect(pathOf(site, installed(site, '1.36.1', '3.6.11'))).toMatchObject({ kubernetes: ['1.37.3'], etcd: ['3.7.0'] });
   });
 
-  test('goes on with the master that is furthest behind, also if only its turn is unfinished', () => {
+  test('resumes from the master that is furthest behind, even if only its health checks are unfinished', () => {
     const ahead = { controlPlane: ['1.36.8'] };
     const kubernetes = ['1.36.8', '1.37.3'];
     expect(pathOf(site, installed(site, '1.35.12', '3.6.5', { m1: ahead }))).toMatchObject({ kubernetes });
@@ -77,15 +77,15 @@ describe('the path', () => {
     ['upgrade.downgrade', site, '1.36.8', '3.8.0'],
     ['upgrade.too-far', site, '1.33.4', '3.6.5'],
     ['upgrade.etcd-too-far', site, '1.34.4', '3.5.24'],
-    ['upgrade.bundle-lacks', target('1.35'), '1.34.4', '3.6.5'],
-    ['upgrade.bundle-lacks', target('1.37'), '1.36.8', '3.6.8'],
+    ['upgrade.bundle-lacks', buildTargetSite('1.35'), '1.34.4', '3.6.5'],
+    ['upgrade.bundle-lacks', buildTargetSite('1.37'), '1.36.8', '3.6.8'],
   ])('is refused: %s (%#)', (code, one, version, etcd) => {
     expect(pathOf(one, installed(one, version, etcd))).toMatchObject({ refused: [{ code }] });
   });
 });
 
-describe('the forecast names', () => {
-  const found = (site: Site) => {
+describe('the upgrade preflight', () => {
+  const preflightCodes = (site: Site) => {
     const { refused, warnings } = requirementsOf(site, installed(site, '1.34.4'), {
       from: '1.34.4',
       kubernetes: [],
@@ -94,18 +94,18 @@ describe('the forecast names', () => {
     });
     return [...refused, ...warnings].map(({ code, host }) => `${code} ${host ?? ''}`);
   };
-  const [root] = target('1.34').first.facts.mounts;
+  const [root] = buildTargetSite('1.34').first.facts.mounts;
 
-  test('nothing on good hosts', () => {
-    expect(found(target('1.34'))).toEqual([]);
+  test('reports nothing for hosts that meet the requirements', () => {
+    expect(preflightCodes(buildTargetSite('1.34'))).toEqual([]);
   });
 
   test.each([
     ['upgrade.kernel', { kernel: '4.19.90' }],
     ['upgrade.cgroup-v1', { cgroup: 'v1' }],
     ['upgrade.no-room', { mounts: [{ ...root, freeBytes: 1e8 }] }],
-  ])('%s', (code, facts) => {
-    expect(found(target('1.34', { facts: facts as Partial<HostFacts> }))).toEqual([`${code} w1`]);
+  ])('reports %s', (code, facts) => {
+    expect(preflightCodes(buildTargetSite('1.34', { facts: facts as Partial<HostFacts> }))).toEqual([`${code} w1`]);
   });
 
   test('warns of an API that the target removes, and when API server metrics are unavailable', () => {
@@ -122,8 +122,8 @@ describe('the forecast names', () => {
   });
 });
 
-test('masters and the first worker have their turns alone, the other workers in batches whose drains follow each other', () => {
-  const site = target('1.34', { workers: 6 });
+test('upgrades masters and the first worker one at a time, and the other workers in batches with sequential drains', () => {
+  const site = buildTargetSite('1.34', { workers: 6 });
   const { steps } = planOf(site, nodesStage(site, installed(site, '1.34.4'), { losesPods: false, timeoutSeconds: 1 }, 3).steps);
   const waitsFor = steps.filter(({ title }) => title === 'drain').map(({ needs }) => needs.map((id) => id.split('/')[1]).join());
   expect(waitsFor).toEqual(['', 'm1', 'm2', 'm3', 'w1', 'w2', 'w3', 'w2,w3,w4', 'w5']);
@@ -133,7 +133,7 @@ test.each([
   [33, '--container-runtime-endpoint=unix:///s --node-ip=1 --pod-infra-container-image=new'],
   [34, '--node-ip=1 --pod-infra-container-image=new'],
   [37, '--node-ip=1'],
-])("the kubelet's flags for 1.%i", (minor, flags) => {
+])("rewrites the kubelet's flags for 1.%i", (minor, flags) => {
   const before = 'KUBELET_KUBEADM_ARGS="--container-runtime-endpoint=unix:///s --node-ip=1 --pod-infra-container-image=old"\n';
   expect(upgradedFlags(before, minor, 'new')).toBe(`KUBELET_KUBEADM_ARGS="${flags}"\n`);
 });
@@ -150,7 +150,7 @@ test('only Services with a cluster IP and a TCP port are monitored', () => {
   expect([refused.map(({ params }) => params['name']), monitoring.from[0]]).toEqual([services.slice(1), 'w1']);
 });
 
-test('a change request is in both languages, and names from the cluster stay text', () => {
+test('a change request is bilingual, and escapes Markdown in names from the cluster', () => {
   const text = changeRequest({
     ...{ operation: 'upgrade', cluster: 'prod', practice: false, notes: [{ en: 'the path', zh: '路径' }] },
     warnings: [{ problem: problem('upgrade.single-replicas', { workloads: ['<b>[x](y)'] }) }],
@@ -160,34 +160,34 @@ test('a change request is in both languages, and names from the cluster stay tex
     expect(text).toContain(part);
 });
 
-describe('on a cluster in use', () => {
+describe('upgrading a customised cluster', () => {
   interface Case {
     readonly spec?: ClusterSpec;
-    /** What a command prints whose host and words have this text. */
+    /** Command output, keyed by a substring of the host and the arguments. */
     readonly answers?: Readonly<Record<string, string>>;
     readonly change?: (cluster: FoundCluster) => FoundCluster;
     readonly request?: Partial<UpgradeRequest>;
   }
 
   /** The upgrade from 1.34.4 to 1.37.3. */
-  function planned({ spec = specOf(), answers = {}, change = (cluster) => cluster, request }: Case): Intent {
-    const cluster = change({ ...foundWith(withVersion(spec, '1.34.4')), bundle: target('1.34', { spec }).bundle });
-    const whole = { operation: 'upgrade', bundle: 'b', accepted: [], ...request } satisfies UpgradeRequest;
-    const usual = {
+  function planUpgrade({ spec = specOf(), answers = {}, change = (cluster) => cluster, request }: Case): Intent {
+    const cluster = change({ ...foundWith(withVersion(spec, '1.34.4')), bundle: buildTargetSite('1.34', { spec }).bundle });
+    const fullRequest = { operation: 'upgrade', bundle: 'b', accepted: [], ...request } satisfies UpgradeRequest;
+    const defaultOutputs = {
       'kube-scheduler.yaml': 'image: a/kube-apiserver:v1.34.4\n',
       'kubeadm-flags.env': '',
       '-o json': '{"items":[]}',
     };
-    const outputs = [...Object.entries(answers), ...Object.entries(usual)];
-    return planWith(upgrade, cluster, whole, ({ host, argv }) => {
+    const outputs = [...Object.entries(answers), ...Object.entries(defaultOutputs)];
+    return planWith(upgrade, cluster, fullRequest, ({ host, argv }) => {
       const [, output] = (argv[0] !== 'find' && outputs.find(([text]) => `${host} ${argv.join(' ')}`.includes(text))) || [];
       return output === undefined ? { status: 1, output: '' } : { status: 0, output };
     });
   }
   const codes = (problems: Intent['refused']): string[] => problems.map(({ code }) => code);
 
-  test('nothing is refused if nothing was changed', () => {
-    expect(planned({}).refused).toEqual([]);
+  test('refuses nothing if nothing was customised', () => {
+    expect(planUpgrade({}).refused).toEqual([]);
   });
 
   test.each([
@@ -200,22 +200,24 @@ describe('on a cluster in use', () => {
     ['/etc/default/kubelet', "KUBELET_EXTRA_ARGS='--feature-gates=Other=true,BtreeWatchCache=true'\n", 'BtreeWatchCache'],
     ['/etc/default/kubelet', '# KUBELET_EXTRA_ARGS=--pod-infra-container-image=a/pause\nKUBELET_EXTRA_ARGS=--v=2\n', undefined],
     ['/etc/default/kubelet', 'KUBELET_EXTRA_ARGS=--pod-infra-container-image=a/pause\nKUBELET_EXTRA_ARGS=\n', undefined],
-  ])('a removed setting in %s is refused: %j', (path, text, name) => {
+  ])('checks %s for removed kubelet settings: %j', (path, text, name) => {
     const expected = name === undefined ? [] : [{ code: 'upgrade.kubelet-extra-args', host: 'w1', params: { path, name } }];
-    expect(planned({ answers: { [`w1 cat ${path}`]: text } }).refused).toMatchObject(expected);
+    expect(planUpgrade({ answers: { [`w1 cat ${path}`]: text } }).refused).toMatchObject(expected);
   });
 
-  test('an unfinished apply is refused, unless the control plane is ahead and no apply would work', () => {
+  test('is refused after an unfinished apply, unless the control plane is already ahead and an apply is impossible', () => {
     const change = (cluster: FoundCluster): FoundCluster => ({
       ...cluster,
       record: { ...cluster.record, attempted: [{ ...cluster.spec, hardening: 'strict' }] },
     });
-    expect(planned({ change }).refused).toMatchObject([{ code: 'upgrade.apply-unfinished', params: { paths: ['hardening'] } }]);
-    const paused = planned({ change, answers: { 'm1 grep -h image:': 'image: a/kube-apiserver:v1.35.12\n' } });
+    expect(planUpgrade({ change }).refused).toMatchObject([
+      { code: 'upgrade.apply-unfinished', params: { paths: ['hardening'] } },
+    ]);
+    const paused = planUpgrade({ change, answers: { 'm1 grep -h image:': 'image: a/kube-apiserver:v1.35.12\n' } });
     expect([paused.refused, codes(paused.warnings).includes('upgrade.apply-unfinished')]).toEqual([[], true]);
   });
 
-  test('a node that joined without Barque has to be accepted, and its kubelet counts for the skew', () => {
+  test('requires allowUnmanaged for a node that joined without Barque, and checks its version skew', () => {
     const withNode =
       (version: string) =>
       (cluster: FoundCluster): FoundCluster => {
@@ -226,15 +228,17 @@ describe('on a cluster in use', () => {
         return { ...cluster, observed: { ...cluster.observed, hosts } };
       };
     const request = { allowUnmanaged: true };
-    expect(planned({ change: withNode('v1.34.4') }).refused).toMatchObject([
+    expect(planUpgrade({ change: withNode('v1.34.4') }).refused).toMatchObject([
       { code: 'upgrade.unmanaged-nodes', params: { nodes: ['gpu-1 (v1.34.4)'] } },
     ]);
-    expect(planned({ change: withNode('v1.34.4'), request }).refused).toEqual([]);
-    expect(codes(planned({ change: withNode('v1.33.1'), request }).refused)).toContain('upgrade.too-far');
+    expect(planUpgrade({ change: withNode('v1.34.4'), request }).refused).toEqual([]);
+    expect(codes(planUpgrade({ change: withNode('v1.33.1'), request }).refused)).toContain('upgrade.too-far');
   });
 
-  test('stored objects of a removed alpha API are refused', () => {
-    const { refused } = planned({ answers: { 'v1alpha2/podgroups': '{"items":[{}]}', 'v1alpha2/workloads': '{"items":[]}' } });
+  test('is refused if objects of a removed alpha API are stored', () => {
+    const { refused } = planUpgrade({
+      answers: { 'v1alpha2/podgroups': '{"items":[{}]}', 'v1alpha2/workloads': '{"items":[]}' },
+    });
     expect(refused).toMatchObject([{ code: 'upgrade.alpha-objects', params: { resources: ['podgroups'] } }]);
   });
 
@@ -244,7 +248,7 @@ describe('on a cluster in use', () => {
         'deployment/coredns': JSON.stringify({ spec: { template: { spec: { containers: [{ name: 'coredns', image }] } } } }),
       },
     });
-    const patchesIn = (steps: readonly Pick<Intent['steps'][number], 'resources'>[] = []): unknown[] =>
+    const findDnsPatches = (steps: readonly Pick<Intent['steps'][number], 'resources'>[] = []): unknown[] =>
       steps
         .flatMap(({ resources }) => resources)
         .flatMap((one): unknown[] =>
@@ -252,36 +256,36 @@ describe('on a cluster in use', () => {
             ? [JSON.parse(one.argv.at(-1)?.replace('--patch=', '') ?? '')]
             : [],
         );
-    const patchOf = (image: unknown) => ({ spec: { template: { spec: { containers: [{ name: 'coredns', image }] } } } });
+    const imagePatch = (image: unknown) => ({ spec: { template: { spec: { containers: [{ name: 'coredns', image }] } } } });
 
-    test('gets only its image, and the previous one after a failure', () => {
+    test('has only its image patched, and is rolled back after a failure', () => {
       const previous = 'registry.k8s.io/coredns/coredns:v1.0.0';
-      const { steps, cleanup } = planned(running(previous));
-      expect([patchesIn(steps), patchesIn(cleanup)]).toEqual([
-        [patchOf(expect.not.stringContaining('v1.0.0'))],
-        [patchOf(previous)],
+      const { steps, cleanup } = planUpgrade(running(previous));
+      expect([findDnsPatches(steps), findDnsPatches(cleanup)]).toEqual([
+        [imagePatch(expect.not.stringContaining('v1.0.0'))],
+        [imagePatch(previous)],
       ]);
     });
 
     test.each(['registry.k8s.io/coredns/coredns:v9.0.0', 'example.com/coredns:v1.0.0'])('keeps the image %s', (image) => {
-      const { steps, warnings } = planned(running(image));
-      expect([patchesIn(steps), codes(warnings).includes('upgrade.own-image')]).toEqual([[], true]);
+      const { steps, warnings } = planUpgrade(running(image));
+      expect([findDnsPatches(steps), codes(warnings).includes('upgrade.own-image')]).toEqual([[], true]);
     });
 
-    test('is not created again if the site has deleted it', () => {
-      expect(patchesIn(planned({ answers: { 'deployment/coredns': '' } }).steps)).toEqual([]);
+    test('is not re-created if the operator has deleted it', () => {
+      expect(findDnsPatches(planUpgrade({ answers: { 'deployment/coredns': '' } }).steps)).toEqual([]);
     });
   });
 
-  test("the registry on the masters gets the new bundle's images before any pod is replaced", () => {
-    const ids = idsOf(planned({ spec: clusterSpec.parse({ ...specOf(), registry: { kind: 'cluster' } }) }).steps);
+  test("loads the new images into the masters' registry before any pod is replaced", () => {
+    const ids = idsOf(planUpgrade({ spec: clusterSpec.parse({ ...specOf(), registry: { kind: 'cluster' } }) }).steps);
     expect(ids.filter((id) => /^(registry|upgrade-system-pods)\/m1$/.test(id))).toEqual([
       'registry/m1',
       'upgrade-system-pods/m1',
     ]);
   });
 
-  test('an etcd member that does not answer counts with the version of its program', () => {
+  test('reads the version of an unresponsive etcd member from its binary', () => {
     const change = (cluster: FoundCluster): FoundCluster => {
       const hosts = cluster.observed.hosts.map(({ etcd, ...host }) => ({
         ...host,
@@ -289,13 +293,13 @@ describe('on a cluster in use', () => {
       }));
       return { ...cluster, observed: { ...cluster.observed, hosts } };
     };
-    const ids = idsOf(planned({ change, answers: { 'etcd --version': 'etcd Version: 3.6.5\n' } }).steps);
+    const ids = idsOf(planUpgrade({ change, answers: { 'etcd --version': 'etcd Version: 3.6.5\n' } }).steps);
     expect(ids.filter((id) => id.startsWith('upgrade-etcd/m3'))).toEqual(['upgrade-etcd/m3@3.6.16', 'upgrade-etcd/m3@3.7.0']);
   });
 });
 
 describe('after a failure', () => {
-  const stacked = target('1.36', { spec: specOf({ topology: 'stacked' }) });
+  const stacked = buildTargetSite('1.36', { spec: specOf({ topology: 'stacked' }) });
   const masters = (change: Record<string, Partial<Installed>> = {}) => installed(stacked, '1.37.3', '3.6.16', change).slice(0, 3);
 
   test('a stacked etcd member is rolled back, unless it is the last to get a new minor version', () => {
@@ -303,19 +307,19 @@ describe('after a failure', () => {
     expect(cleanup.filter(({ kind }) => kind.title === 'roll-back-etcd').map(({ node }) => node.name)).toEqual(['m1', 'm2']);
   });
 
-  test('a member that did not start with its new version comes first, and no quorum is demanded before', () => {
-    const [turn] = etcdStage(stacked, masters({ m2: { etcd: '3.7.0', isEtcdSilent: true } }), '3.7.0').steps;
-    const quorums = turn?.resources.flatMap((one, at) =>
-      one.kind === 'proof' && one.proof.name === 'etcd-quorum' ? [at + 1] : [],
+  test('a member that failed to start with its new version is retried first, without waiting for a quorum', () => {
+    const [firstStep] = etcdStage(stacked, masters({ m2: { etcd: '3.7.0', isEtcdSilent: true } }), '3.7.0').steps;
+    const quorums = firstStep?.resources.flatMap((one, index) =>
+      one.kind === 'proof' && one.proof.name === 'etcd-quorum' ? [index + 1] : [],
     );
-    expect([turn?.node.name, quorums]).toEqual(['m2', [turn?.resources.length]]);
+    expect([firstStep?.node.name, quorums]).toEqual(['m2', [firstStep?.resources.length]]);
   });
 
-  test('a master with strict hardening gets the files that its previous API server reads', () => {
+  test('the rollback of a master with strict hardening restores the file versions that its previous API server reads', () => {
     const spec = { ...specOf(), hardening: 'strict' } as const;
-    const site = { ...target('1.34', { spec }), formerly: [withVersion(spec, '1.33.4')] };
+    const site = { ...buildTargetSite('1.34', { spec }), formerly: [withVersion(spec, '1.33.4')] };
     const { steps, cleanup } = controlPlaneStage(site, installed(site, '1.33.4').slice(0, 1), '1.34.4');
-    const versionIn = (of: unknown) => /(v1\w*)\\nkind: AuthenticationConfiguration/.exec(JSON.stringify(of))?.[1];
-    expect([versionIn(steps), versionIn(cleanup)]).toEqual(['v1', 'v1beta1']);
+    const authConfigVersion = (value: unknown) => /(v1\w*)\\nkind: AuthenticationConfiguration/.exec(JSON.stringify(value))?.[1];
+    expect([authConfigVersion(steps), authConfigVersion(cleanup)]).toEqual(['v1', 'v1beta1']);
   });
 });

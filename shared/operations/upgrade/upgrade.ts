@@ -68,30 +68,30 @@ const queries = (cluster: FoundCluster): HostQuery[] => [
   ...drainQueries(cluster.first, cluster.nodes),
 ];
 
-const refusing = (refused: readonly Problem[]): Intent => ({ refused, warnings: [], steps: [], after: (record) => record });
+const refuse = (refused: readonly Problem[]): Intent => ({ refused, warnings: [], steps: [], after: (record) => record });
 
 /** Brings a cluster to the versions of a bundle: the control plane through each minor version, then etcd, the nodes, and the add-ons. */
 export const upgrade: Planner<UpgradeRequest> = {
   queries,
-  // a master may be starting after an interruption; each turn checks the others itself
+  // a master may be starting after an interruption; each master's step checks the others itself
   mayBecome: (state) => state !== 'silent',
   workspaceBytes: ({ observed }) => Math.max(0, ...observed.hosts.map(({ etcd }) => etcd?.dbSize ?? 0)),
   plan: (cluster, request, answerTo) => {
     const cordons = answerTo(cordonsQuery(cluster.first));
-    const inTurn = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
-    const installed = inTurn.map((node) => installedOn(node, cluster, answerTo));
-    const { site, settings } = targetOf(cluster, installed);
+    const nodesInOrder = [...leaderLast(cluster, cluster.masters), ...cluster.workers];
+    const installed = nodesInOrder.map((node) => installedOn(node, cluster, answerTo));
+    const { site, settings } = buildTarget(cluster, installed);
     const { version } = site.spec.kubernetes;
-    const unfit = [...unavailableNodes(cluster, installed), ...bundleCheck.run(site).map(({ problem }) => problem)];
-    if (unfit.length > 0) return refusing(unfit);
-    const others = unmanagedNodes(cluster);
-    const unmanaged = cluster.spec.kubernetes.version === version ? [] : unmanagedProblems(site, others);
+    const blockers = [...unavailableNodes(cluster, installed), ...bundleCheck.run(site).map(({ problem }) => problem)];
+    if (blockers.length > 0) return refuse(blockers);
+    const unmanagedKubeNodes = unmanagedNodes(cluster);
+    const unmanaged = cluster.spec.kubernetes.version === version ? [] : unmanagedProblems(site, unmanagedKubeNodes);
     const path = pathOf(
       site,
       installed,
-      others.flatMap((one) => versionIn(one.version) ?? []),
+      unmanagedKubeNodes.flatMap((one) => versionIn(one.version) ?? []),
     );
-    if ('refused' in path) return refusing([...path.refused, ...unmanaged]);
+    if ('refused' in path) return refuse([...path.refused, ...unmanaged]);
 
     const drain = drainOf(cluster, request);
     const drained = drain ? installed.filter((one) => needsDrain(site, one)).map(({ node }) => node) : [];
@@ -105,39 +105,39 @@ export const upgrade: Planner<UpgradeRequest> = {
       requiredActions(cluster, installed, answerTo),
     ];
     const edited = path.kubernetes.length > 0 ? editedManifests(installed) : [];
-    const backups = backupsOf(cluster, path, request);
+    const backups = planBackups(cluster, path, request);
     const masters = installed.filter(({ node }) => node.master);
     const backupStage = (label = ''): Stage => {
       const steps = backups.get(label)?.steps ?? [];
       return { label, steps, cleanup: snapshotCleanup(steps) };
     };
-    const backedUp = (stage: Stage): Stage[] => [backupStage(stage.label), stage];
-    const isUnderWay = installed.some((one) => one.isUnderWay);
-    const changesVersion = isUnderWay || path.etcd.length > 0 || cluster.spec.kubernetes.version !== version;
+    const withBackup = (stage: Stage): Stage[] => [backupStage(stage.label), stage];
+    const isResumed = installed.some((one) => one.isUnderWay);
+    const changesVersion = isResumed || path.etcd.length > 0 || cluster.spec.kubernetes.version !== version;
     const { steps, cleanup } = inSequence([
-      staging(site, installed, path),
-      ...path.kubernetes.flatMap((one) => backedUp(controlPlaneStage(site, masters, one))),
-      stored(site, cluster.spec),
-      ...path.etcd.flatMap((one) => backedUp(etcdStage(site, masters, one))),
+      prePullStage(site, installed, path),
+      ...path.kubernetes.flatMap((one) => withBackup(controlPlaneStage(site, masters, one))),
+      uploadConfigStage(site, cluster.spec),
+      ...path.etcd.flatMap((one) => withBackup(etcdStage(site, masters, one))),
       nodesStage(
         site,
-        unfinishedFirst(begunFirst(cluster, installed, version), ({ node }) => node, cordons),
+        unfinishedFirst(startedMastersFirst(cluster, installed, version), ({ node }) => node, cordons),
         drain,
         request.batch ?? Math.ceil(cluster.workers.length / 10),
       ),
       ...addOnStages(site, answerTo),
       { steps: healthChecksAfter(site, []) },
       { steps: verify(site).filter(({ kind }) => kind === podNetwork) },
-      ...(changesVersion ? [backupStage(upgraded)] : []),
-      finishing(site),
+      ...(changesVersion ? [backupStage(finalBackupLabel)] : []),
+      finalStage(site),
     ]);
     const backup = backups.get(path.kubernetes[0] ?? path.etcd.at(-1) ?? '');
     const { monitoring, refused: unknownServices } = monitoringOf(cluster, request, answerTo);
-    const unready = unreadyPods(cluster, answerTo, isUnderWay);
+    const unready = unreadyPods(cluster, answerTo, isResumed);
     // it was accepted when the upgrade began
-    const allowsUnmanaged = request.allowUnmanaged === true || isUnderWay;
-    // whatever has its version already keeps the former settings, until the next apply
-    const leavesSettings = settings.isReconfigured && masters.some((master) => !isBehind(master, version));
+    const allowsUnmanaged = request.allowUnmanaged === true || isResumed;
+    // already upgraded components keep their former settings until the next apply
+    const needsApplyAfterwards = settings.isReconfigured && masters.some((master) => !isBehind(master, version));
     return {
       refused: [
         ...requirements.flatMap(({ refused }) => refused),
@@ -151,7 +151,7 @@ export const upgrade: Planner<UpgradeRequest> = {
       warnings: [
         ...requirements.flatMap(({ warnings }) => warnings),
         ...settings.warnings,
-        ...(leavesSettings ? [problem('upgrade.apply-afterwards', {})] : []),
+        ...(needsApplyAfterwards ? [problem('upgrade.apply-afterwards', {})] : []),
         ...(allowsUnmanaged ? unmanaged : []),
         ...keptImages(site, answerTo),
         ...(request.discardEdits ? edited : []),
@@ -170,14 +170,14 @@ export const upgrade: Planner<UpgradeRequest> = {
       after: (record) => ({
         ...record,
         spec: { ...withVersion(record.spec, version), merge: site.spec.merge },
-        ...(leavesSettings && { attempted: [...(record.attempted ?? []), withVersion(record.spec, version)] }),
+        ...(needsApplyAfterwards && { attempted: [...(record.attempted ?? []), withVersion(record.spec, version)] }),
       }),
     };
   },
 };
 
-/** The cluster as it will be. No node joins. */
-function targetOf(
+/** Builds the site as it will be after the upgrade. No node joins. */
+function buildTarget(
   cluster: FoundCluster,
   installed: readonly Installed[],
 ): { readonly site: Site; readonly settings: UpgradeSettings } {
@@ -189,28 +189,28 @@ function targetOf(
   return { site: { ...cluster, bundle, scope, spec: withVersion(settings.spec, bundle.kubernetes) }, settings };
 }
 
-/** etcd's leader may have changed since an interruption. A master whose turn had begun still comes before the next drain. */
-function begunFirst(cluster: FoundCluster, installed: readonly Installed[], version: string): Installed[] {
+/** etcd's leader may have changed since an interruption. A master whose upgrade had started still comes before the next drain. */
+function startedMastersFirst(cluster: FoundCluster, installed: readonly Installed[], version: string): Installed[] {
   const cordoned = new Set(kubeNodesOf(cluster).flatMap((node) => (node.cordoned ? [node.name] : [])));
-  const hasBegun = ({ node, kubelet }: Installed): number =>
+  const hasStarted = ({ node, kubelet }: Installed): number =>
     Number(node.master && (kubelet === version || cordoned.has(node.hostname)));
-  return installed.toSorted((a, b) => hasBegun(b) - hasBegun(a));
+  return installed.toSorted((a, b) => hasStarted(b) - hasStarted(a));
 }
 
 /** The label of the backup that an upgrade ends with. */
-const upgraded = 'upgraded';
+const finalBackupLabel = 'upgraded';
 
 /** The backups by the labels of their stages: one before each version of Kubernetes, one before the last of etcd, and one at the end. */
-function backupsOf(
+function planBackups(
   cluster: FoundCluster,
   { kubernetes, etcd }: Path,
   { skipBackup = false }: UpgradeRequest,
 ): Map<string, BackupFirst> {
-  const labels = [...kubernetes, ...etcd.slice(-1), upgraded];
+  const labels = [...kubernetes, ...etcd.slice(-1), finalBackupLabel];
   return new Map(
-    labels.map((label, at) => {
-      const policy = label === upgraded ? 'if-possible' : 'required';
-      const planned = backupFirst(cluster, { policy, skipBackup, firstAttemptAt: undefined, now: cluster.observed.at + at });
+    labels.map((label, index) => {
+      const policy = label === finalBackupLabel ? 'if-possible' : 'required';
+      const planned = backupFirst(cluster, { policy, skipBackup, firstAttemptAt: undefined, now: cluster.observed.at + index });
       const steps = planned.steps.map((step) => ({
         ...step,
         resources: step.resources.map((one) => (one.kind === 'backup' ? { ...one, label: `@${label}` } : one)),
@@ -221,23 +221,26 @@ function backupsOf(
 }
 
 /**
- * Everything that a node needs on the way is there before anything restarts. Masters take turns: unpacking images stalls the disk that
- * etcd syncs to, and with two members stalled no write succeeds.
+ * Pre-pulls all images and kubeadm binaries before anything restarts. Masters do so one at a time: unpacking images stalls the
+ * disk that etcd syncs to, and with two members stalled no write succeeds.
  */
-function staging(site: Site, installed: readonly Installed[], path: Path): Stage {
+function prePullStage(site: Site, installed: readonly Installed[], path: Path): Stage {
   const { spec, bundle } = site;
-  const ofPods = podImages(spec, bundle);
+  const podImageNames = podImages(spec, bundle);
   const stackedVersions = spec.etcd.topology === 'stacked' ? path.etcd : [];
   const kubeadms = new Set([...path.kubernetes, ...stackedVersions.map((one) => kubeadmForEtcd(site, one)), bundle.kubernetes]);
   const masters = installed.map(({ node }) => node).filter(({ master }) => master);
   return {
     steps: installed.map(({ node }) => {
       const previous = masters[masters.indexOf(node) - 1];
-      const between = [
+      const intermediateImageNames = [
         ...path.kubernetes.flatMap(controlPlaneImages),
         ...stackedVersions.map((one) => etcdImageOf(site, node, one)),
       ];
-      const { images } = imagesResource(bundle, archOf(node), [...imagesOf(node, spec, ofPods), ...(node.master ? between : [])]);
+      const { images } = imagesResource(bundle, archOf(node), [
+        ...imagesOf(node, spec, podImageNames),
+        ...(node.master ? intermediateImageNames : []),
+      ]);
       return {
         ...{ phase: 'images', kind: kinds.stage, node, needs: previous ? [stepId(kinds.stage, previous)] : [] },
         resources: [
@@ -252,8 +255,8 @@ function staging(site: Site, installed: readonly Installed[], path: Path): Stage
   };
 }
 
-/** kubeadm reads it when a node joins, and when it configures a kubelet. */
-const stored = (site: Site, recorded: ClusterSpec): Stage => ({
+/** Uploads the configuration that kubeadm reads when a node joins, and when it configures a kubelet. */
+const uploadConfigStage = (site: Site, recorded: ClusterSpec): Stage => ({
   steps: [
     {
       ...{ phase: 'control-plane', kind: storeSettings, node: site.first },
@@ -269,18 +272,21 @@ const stored = (site: Site, recorded: ClusterSpec): Stage => ({
   ],
 });
 
-/** Pods that were not drained still use the earlier pause image, and workloads may use any other. */
-const superseded = (['apiServer', 'controllerManager', 'scheduler', 'proxy', 'coredns', 'etcd'] as const).map(
+/**
+ * The repositories whose old images are deleted. Undrained pods still use the earlier pause image, and workloads may use any
+ * other.
+ */
+const prunedRepositories = (['apiServer', 'controllerManager', 'scheduler', 'proxy', 'coredns', 'etcd'] as const).map(
   (name) => repositories[name],
 );
 
-const finishing = ({ spec, bundle, nodes }: Site): Stage => ({
+const finalStage = ({ spec, bundle, nodes }: Site): Stage => ({
   steps: nodes.map((node) => ({
     ...{ phase: 'hand-over', kind: kinds.finish, node },
     resources: [
       ...(node.master ? [{ kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const] : []),
       ...(node.master ? kubeadmVersions(bundle).map((version) => ({ kind: 'absent', path: kubeadmPath(version) }) as const) : []),
-      { ...imagesResource(bundle, archOf(node), imagesOf(node, spec, podImages(spec, bundle))), supersedes: superseded },
+      { ...imagesResource(bundle, archOf(node), imagesOf(node, spec, podImages(spec, bundle))), supersedes: prunedRepositories },
       ...noStores,
       { kind: 'absent', path: workDirectory },
     ],

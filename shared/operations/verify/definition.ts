@@ -3,7 +3,7 @@ import { passedAllTests } from '../apply/definition.ts';
 import { bundleFields } from '../bundle-fields.ts';
 import { engineOperation } from '../operation.ts';
 
-/** Runs every test, including those that start pods. It is refused if a host differs from the spec. */
+/** Runs all health checks, including those that start pods. It is refused if a host differs from the spec. */
 export const verifyOperation = engineOperation(z.object({ operation: z.literal('verify'), ...bundleFields }), {
   readOnly: true,
   resumable: 'never',
