@@ -4,12 +4,12 @@ import { arch, digest, partName, semver } from './scalars.ts';
 const blob = { digest, size: z.int().min(0) };
 const text = z.string().min(1).max(512);
 /**
- * Where a part came from (an address or a reference) and its licence (SPDX's expression; that of glibc has more than 500 characters); neither is
- * needed to install it.
+ * A part's source (URL or image reference) and its SPDX licence expression (glibc's has over 500 characters). Installation needs
+ * neither.
  */
 const origin = { licence: z.string().min(1).max(8192).optional(), source: z.string().min(1).max(2048).optional() };
 
-/** A file for a host's disk. Its blob is gzip-compressed when `compression` says so; `installed` is the file's own digest. */
+/** A file to install on a host. `compression` applies to its blob; `installed` is the digest of the uncompressed file. */
 export const binaryPart = z.strictObject({
   kind: z.literal('binary'),
   name: z.string().regex(/^[A-Za-z0-9._-]+$/),
@@ -21,28 +21,28 @@ export const binaryPart = z.strictObject({
   ...origin,
 });
 
-/** A container image: the image manifest's digest and size, and the digests of what it refers to. */
+/** A container image: the digest and size of its manifest, and the blobs that the manifest references. */
 export const imagePart = z.strictObject({
   kind: z.literal('image'),
-  /** The name containerd and kubeadm know it by, such as registry.k8s.io/pause:3.10.1. */
+  /** The image reference that containerd and kubeadm use, such as registry.k8s.io/pause:3.10.1. */
   name: z.string().regex(/^[a-z0-9.-]+(:\d+)?(\/[a-z0-9._-]+)+:[A-Za-z0-9._-]+$/),
   arch,
   ...blob,
-  /** Of its manifest, where that is not OCI's. */
+  /** The media type of the manifest; absent for OCI. */
   mediaType: z.literal('application/vnd.docker.distribution.manifest.v2+json').optional(),
   blobs: z.array(z.strictObject(blob)),
   ...origin,
 });
 
-/** A package of an operating system, as its repository has it. */
+/** An OS package, unmodified from its repository. */
 export const osPackagePart = z.strictObject({
   kind: z.literal('os-package'),
   name: partName,
   version: text,
   arch: z.union([arch, z.literal('any')]),
-  /** The system that it is for, such as debian12 or rocky9. */
+  /** The target OS, such as debian12 or rocky9. */
   os: z.string().regex(/^[a-z][a-z0-9.-]{0,62}$/),
-  /** What the package manager wants it to be called. */
+  /** The file name that the package manager expects. */
   file: partName.regex(/\.(deb|rpm)$/),
   /** Other packages of the bundle, by name, that it depends on. */
   needs: z.array(partName).optional(),
@@ -65,18 +65,18 @@ export const chartPart = z.strictObject({
 /** The largest manifest that a plan can use, in characters. */
 export const largestText = 16 * 1024 * 1024;
 
-/** Whatever else the site is to have, such as upstream's own manifests. */
+/** Any other file to ship, such as an upstream manifest. */
 export const filePart = z.strictObject({
   kind: z.literal('file'),
   name: partName,
   arch: z.literal('any'),
-  /** Its text, if it is a manifest of Kubernetes objects: a spec can name it, and the planner works with it. */
+  /** The content, if the file is a Kubernetes manifest: a spec can reference it, and the planner reads it. */
   text: z.string().max(largestText).optional(),
   ...blob,
   ...origin,
 });
 
-/** Documents beside the manifest that it vouches for. */
+/** Documents next to the manifest whose digests it lists. */
 export const documentNames = ['index.json', 'sbom.spdx.json'] as const;
 
 /**

@@ -1,45 +1,45 @@
 import ipaddr from 'ipaddr.js';
 
-// ipaddr.js also parses octal, hexadecimal and short forms such as 010.0.0.1 and 10.1. Here they are no addresses.
+// ipaddr.js also accepts octal, hexadecimal and short forms such as 010.0.0.1 and 10.1. This module rejects them.
 
 /** The first and the last address of a network in CIDR form, or of a range such as `10.0.0.200-10.0.0.220`; NaN for other text. */
 function range(cidr: string): Range {
-  // the checks compare each of hundreds of nodes with the same networks, within a frame of the window
-  const known = ranges.get(cidr) ?? parsedRange(cidr);
-  if (ranges.size >= 4096) ranges.clear();
-  ranges.set(cidr, known);
-  return known;
+  // cached: validation compares hundreds of nodes with the same networks within one UI frame
+  const bounds = rangeCache.get(cidr) ?? parseRange(cidr);
+  if (rangeCache.size >= 4096) rangeCache.clear();
+  rangeCache.set(cidr, bounds);
+  return bounds;
 }
 
 type Range = readonly [first: number, last: number];
-const ranges = new Map<string, Range>();
+const rangeCache = new Map<string, Range>();
 
-function parsedRange(cidr: string): Range {
+function parseRange(cidr: string): Range {
   const [from = '', to] = cidr.split('-');
   if (to !== undefined) return [toNumber(from), toNumber(to)];
   if (!ipaddr.IPv4.isValidCIDRFourPartDecimal(cidr)) return [NaN, NaN];
   const [address, prefix] = ipaddr.IPv4.parseCIDR(cidr);
   const size = 2 ** (32 - prefix);
-  const first = Math.floor(numberOf(address) / size) * size;
+  const first = Math.floor(octetsToNumber(address) / size) * size;
   return [first, first + size - 1];
 }
 
-const numberOf = ({ octets }: ipaddr.IPv4): number => octets.reduce((n, octet) => n * 256 + octet, 0);
+const octetsToNumber = ({ octets }: ipaddr.IPv4): number => octets.reduce((n, octet) => n * 256 + octet, 0);
 
 /** An IPv4 address in dotted form, as a number, for comparing; NaN for other text. */
 export const toNumber = (address: string): number =>
-  ipaddr.IPv4.isValidFourPartDecimal(address) ? numberOf(ipaddr.IPv4.parse(address)) : NaN;
+  ipaddr.IPv4.isValidFourPartDecimal(address) ? octetsToNumber(ipaddr.IPv4.parse(address)) : NaN;
 
-/** The address of such a number. */
+/** The inverse of `toNumber`. */
 export const toAddress = (n: number): string => [24, 16, 8, 0].map((bits) => Math.floor(n / 2 ** bits) % 256).join('.');
 
-/** The network that an address with its prefix is in: `10.0.0.0/24` of `10.0.0.11/24`. */
+/** Clears the host bits of a CIDR: `10.0.0.11/24` becomes `10.0.0.0/24`. */
 export function networkAround(cidr: string): string {
   const [first] = range(cidr);
   return `${toAddress(first)}/${cidr.split('/')[1] ?? '32'}`;
 }
 
-/** The last address of a network, which means all of its hosts. */
+/** The broadcast address of a network. */
 export const broadcastOf = (cidr: string): string => toAddress(range(cidr)[1]);
 
 /** Whether two IPv4 networks in CIDR form, or ranges, share an address; host bits are allowed. */
@@ -49,23 +49,23 @@ export function overlaps(a: string, b: string): boolean {
   return aFirst <= bLast && bFirst <= aLast;
 }
 
-/** Whether an address lies in a network in CIDR form. */
+/** Whether a CIDR contains an address. */
 export function contains(cidr: string, address: string): boolean {
   const [first, last] = range(cidr);
   const n = toNumber(address);
   return first <= n && n <= last;
 }
 
-/** The fewest networks that have exactly these addresses: `10.0.0.12/31` for 10.0.0.12 and 10.0.0.13. */
+/** The fewest CIDRs that cover exactly these addresses: `10.0.0.12/31` for 10.0.0.12 and 10.0.0.13. */
 export function networksOf(addresses: readonly string[]): string[] {
   const all = [...new Set(addresses.map(toNumber))].sort((a, b) => a - b);
   const networks: string[] = [];
-  for (let at = 0; at < all.length;) {
-    const first = all[at] ?? 0;
+  for (let index = 0; index < all.length;) {
+    const first = all[index] ?? 0;
     let size = 1;
-    while (first % (2 * size) === 0 && all[at + 2 * size - 1] === first + 2 * size - 1) size *= 2;
+    while (first % (2 * size) === 0 && all[index + 2 * size - 1] === first + 2 * size - 1) size *= 2;
     networks.push(`${toAddress(first)}/${32 - Math.log2(size)}`);
-    at += size;
+    index += size;
   }
   return networks;
 }

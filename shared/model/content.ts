@@ -1,8 +1,8 @@
 import type { EtcdMemberName } from './etcd-member.ts';
 
 /**
- * A part of a document that is known only when it is sent: a secret from the vault, a certificate made in the same run, or the
- * present members of etcd. A plan shows the name (`pki.etcd-ca.key`) instead. Secrets are masked wherever they could be shown.
+ * A value in a document that is resolved only when the document is sent: a secret from the vault, a certificate issued in the
+ * same run, or the current etcd members. A plan shows its name (`pki.etcd-ca.key`) instead. Secrets are masked in all output.
  */
 export type DeferredValue =
   | { readonly secret: string; readonly encoding: Encoding }
@@ -25,10 +25,10 @@ export type Content = string | readonly (string | DeferredValue)[];
 export const secret = (name: string, encoding: Encoding = 'utf8'): DeferredValue => ({ secret: name, encoding });
 export const certificate = (name: string, encoding: Encoding = 'utf8'): DeferredValue => ({ certificate: name, encoding });
 
-/** Builds a `Content` from a template literal whose holes are text or deferred values; adjacent text is joined. */
+/** Builds a `Content` from a template literal that interpolates text or deferred values. Adjacent text is joined. */
 export function document(
   strings: TemplateStringsArray,
-  ...holes: readonly (string | number | DeferredValue | Content)[]
+  ...values: readonly (string | number | DeferredValue | Content)[]
 ): Content {
   const parts: (string | DeferredValue)[] = [];
   const add = (part: string | DeferredValue) => {
@@ -38,20 +38,20 @@ export function document(
   };
   strings.forEach((text, i) => {
     add(text);
-    const hole = holes[i];
-    if (hole === undefined) return;
-    if (typeof hole === 'number') add(String(hole));
-    else if (typeof hole === 'string' || 'encoding' in hole) add(hole);
-    else hole.forEach(add);
+    const value = values[i];
+    if (value === undefined) return;
+    if (typeof value === 'number') add(String(value));
+    else if (typeof value === 'string' || 'encoding' in value) add(value);
+    else value.forEach(add);
   });
   return parts.length === 1 && typeof parts[0] === 'string' ? parts[0] : parts;
 }
 
-/** Whether a document holds a secret, so that neither it nor a diff of it may be shown. */
+/** Whether a document contains a secret. Neither its text nor its diff may be shown then. */
 export const holdsSecret = (content: Content): boolean =>
   typeof content !== 'string' && content.some((part) => typeof part !== 'string' && 'secret' in part);
 
-/** The document as `plan` shows it: deferred values by name, in angle brackets. */
+/** Formats a document for `barque plan`, with the names of deferred values in angle brackets. */
 export const shown = (content: Content): string =>
   typeof content === 'string'
     ? content

@@ -1,4 +1,4 @@
-/** Identifies a member of etcd by the host name of its node and its peer address. Its id is looked up when it is needed. */
+/** Identifies an etcd member by its node's host name and its peer address. The member id is looked up on demand. */
 export interface EtcdMemberName {
   readonly name: string;
   readonly address: string;

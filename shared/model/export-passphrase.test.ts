@@ -10,6 +10,6 @@ test.each([
   ['集群移交用的一个口令', 'characters'],
   ['no-break\u00a0space', 'characters'],
   ['with a line\n', 'characters'],
-])('%j is checked as %s', (passphrase, fault) => {
-  expect(passphraseFault(passphrase)).toBe(fault);
+])('validating the export passphrase %j returns %s', (passphrase, error) => {
+  expect(passphraseFault(passphrase)).toBe(error);
 });

@@ -18,7 +18,7 @@ export type Nic = z.infer<typeof nic>;
 
 export const listener = z.strictObject({ protocol: z.enum(['tcp', 'udp']), address: text, port: z.int().min(0).max(65535) });
 
-/** Where a host has its nameservers: with systemd-resolved, and without. */
+/** The host's resolv.conf, with and without systemd-resolved. */
 const resolvers = ['/run/systemd/resolve/resolv.conf', '/etc/resolv.conf'] as const;
 
 /**
@@ -34,12 +34,12 @@ export const registryAnswer = z.strictObject({
 export type RegistryAnswer = z.infer<typeof registryAnswer>;
 
 /**
- * The facts about a host, from a single round trip. They come from the host itself, so they must not be trusted as facts about
- * anything else.
+ * The facts about a host, gathered in one round trip. The host reports them itself, so they are not trusted for anything but that
+ * host.
  */
 export const hostFacts = z.strictObject({
   hostname: text,
-  /** The host has its name only until the next boot: /etc/hostname says another, or none. */
+  /** The host name is lost at the next boot: /etc/hostname has another name, or none. */
   transientName: z.literal(true).optional(),
   machineId: text,
   productUuid: text.optional(),
@@ -56,17 +56,18 @@ export const hostFacts = z.strictObject({
   cgroupControllers: z.array(text).optional(),
   systemd: z.boolean(),
   /**
-   * The proxy variables in systemd's environment, which every unit inherits, and in that of a login. `address` is `host:port`
-   * without credentials, or empty if the value is no address.
+   * The proxy variables in systemd's environment, which every unit inherits, and in a login shell. `address` is `host:port`
+   * without credentials, or empty if the value is not an address.
    */
   proxies: z.array(z.strictObject({ source: z.enum(['systemd', 'login']), variable: text, address: text })).optional(),
   selinux: z.enum(['absent', 'disabled', 'permissive', 'enforcing']),
   /** The running firewall services, by their names in shared/components/firewalls.ts. */
   firewalls: z.array(text),
+  /** The NICs. */
   cards: z.array(nic),
   /**
-   * The file from which pods would take the host's nameservers, and those of them that a pod can ask. `loopback`: it names others too, which
-   * in a pod are the pod itself. `search`: the domains that the host adds to short names.
+   * The resolv.conf that pods would inherit, and its nameservers that a pod can reach. `loopback`: it also lists loopback
+   * addresses, which in a pod point to the pod itself. `search`: the host's search domains.
    */
   resolver: z
     .strictObject({
@@ -78,9 +79,9 @@ export const hostFacts = z.strictObject({
     .optional(),
   /** The files in /etc/cni/net.d. */
   cniConfigurations: z.array(text).optional(),
-  /** Kernel modules that clusters use and that the kernel certainly lacks. */
+  /** Kernel modules that clusters use and that are known to be missing. */
   missingModules: z.array(text).optional(),
-  /** The site's own arguments for the kubelet, which an earlier cluster may have left. */
+  /** Custom kubelet arguments, possibly left by an earlier cluster. */
   kubeletArguments: text.optional(),
   /** The networks that the host has routes to; a default route is `0.0.0.0/0`. */
   routes: z.array(text).max(500).optional(),
@@ -93,8 +94,10 @@ export const hostFacts = z.strictObject({
    */
   clockMs: z.number().int(),
   skewMs: z.number().int(),
-  /** File systems by mount point. */
-  /** `fileTypes: false`: an XFS that was made with ftype=0, as by old installers. Overlays, and so images, do not work on it. */
+  /**
+   * File systems by mount point. `fileTypes: false` is an XFS formatted with ftype=0, as old installers do. overlayfs, and
+   * therefore images, do not work on it.
+   */
   mounts: z.array(
     z.strictObject({
       path: text,
@@ -106,9 +109,9 @@ export const hostFacts = z.strictObject({
       options: z.array(text).optional(),
     }),
   ),
-  /** The requested programs that were found on the PATH. */
+  /** The queried binaries that were found on the PATH. */
   programs: z.array(text),
-  /** The requested paths that exist (files of an earlier cluster or of another tool). */
+  /** The queried paths that exist (files of an earlier cluster or of another tool). */
   present: z.array(text),
   /** The host's public SSH keys, in the format of known_hosts: `ssh-ed25519 AAAA…`. */
   sshHostKeys: z.array(text).max(8).optional(),
@@ -116,37 +119,37 @@ export const hostFacts = z.strictObject({
    * The limits of inotify instances and watches for each user, and of open files on the host; absent if they could not be read.
    */
   limits: z.strictObject({ inotifyInstances: count, inotifyWatches: count, files: count }).optional(),
-  /** The kernel settings that the traffic of pods needs and that are off. */
+  /** The sysctls that pod traffic needs and that are disabled. */
   switchedOff: z.array(text).optional(),
   /** The names of the files in /etc/sysctl.d. */
   sysctlFiles: z.array(text).optional(),
   /** The host has Debian's /etc/chrony/chrony.conf, and that does not read /etc/chrony/sources.d. */
   chronyWithoutSources: z.literal(true).optional(),
-  /** The size of memory pages. This and the next five are asked only of hosts that belong to no cluster. */
+  /** The memory page size. This and the next five facts are gathered only on hosts that belong to no cluster. */
   pageBytes: count.optional(),
   /** The options that kubeadm requires and the kernel was built without; absent if its configuration is unreadable. */
   missingKernelOptions: z.array(text).optional(),
-  /** The security agents that run, by the names of their products. */
+  /** The product names of the running security agents. */
   securityAgents: z.array(text).optional(),
-  /** `hiddenDrops`: the rules and policies that drop packets in the back end that this iptables does not show. */
+  /** `hiddenDrops`: the number of dropping rules and policies in the other back end, which this iptables does not show. */
   iptables: z.strictObject({ version: text, backEnd: z.enum(['legacy', 'nft']), hiddenDrops: count }).optional(),
-  /** The requested users whose password or account expires, and in how many days; 0 if it has. */
+  /** The queried users whose password or account expires, with the days left; 0 if it has expired. */
   expiring: z.array(z.strictObject({ user: text, days: count })).optional(),
-  /** The mean time of a synced write to the requested disk. */
+  /** The mean latency of a synced write to the queried disk. */
   syncMs: z.number().min(0).optional(),
   /** The uid of the Barque cluster that this host belongs to (written by the first step), if there is one. */
   cluster: text.optional(),
   /** The result of testing the customer's registry, if the spec has one. */
   registry: registryAnswer.optional(),
-  /** What the host reached of the others; absent where that was not tried. */
+  /** The result of the connectivity check from this host; absent if it did not run. */
   neighbours: neighbours.optional(),
-  /** For each requested address (the VIP): whether anything answers there. */
+  /** For each queried address (the VIP): whether it is in use. */
   answering: z.array(
     z.strictObject({
       address: z.ipv4(),
       answers: z.boolean(),
       mac: text.optional(),
-      /** No ping was answered: the host only has a fresh ARP entry of it. */
+      /** Pings got no reply, but the host has a fresh ARP entry for the address. */
       onlyArp: z.literal(true).optional(),
     }),
   ),

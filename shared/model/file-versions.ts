@@ -1,5 +1,5 @@
 /** The names of versioned file schemas, and the newest version of each that this release can read. */
-const known: Readonly<Record<string, number>> = {
+const supportedVersions: Readonly<Record<string, number>> = {
   'barque-application': 1,
   'barque-backup': 3,
   'barque-baseline': 1,
@@ -28,9 +28,9 @@ const known: Readonly<Record<string, number>> = {
   'barque-workspace': 1,
 };
 
-/** The newest supported version of a file's schema (`barque-run/v2`) if the file has a newer one; undefined otherwise. */
+/** If a file's schema is newer than this release supports, returns the newest supported one (`barque-run/v2`). */
 export function knownOf(schema: string): string | undefined {
   const [, name = '', version] = /^(barque-[a-z-]{1,40})\/v(\d{1,6})$/.exec(schema) ?? [];
-  const newest = Object.hasOwn(known, name) ? known[name] : undefined;
+  const newest = Object.hasOwn(supportedVersions, name) ? supportedVersions[name] : undefined;
   return newest !== undefined && Number(version) > newest ? `${name}/v${newest}` : undefined;
 }

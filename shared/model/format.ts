@@ -36,5 +36,5 @@ export type Format =
   | 'filledList'
   | 'setting';
 
-/** Puts a format's name into a schema's error message, so that the message for people can say what is allowed. */
+/** Sets a schema's error message to a format name, so that the user-facing message can describe the allowed values. */
 export const as = (format: Format): { readonly error: Format } => ({ error: format });

@@ -16,11 +16,11 @@ export interface EtcdFiles {
   readonly environment: string;
 }
 
-/** Where a host has the cluster's programs, units, sockets and files. It depends on who installed the host. */
+/** The paths of the cluster's binaries, units, sockets and files on a host. They depend on which tool installed it. */
 export interface HostLayout {
   readonly kubectl: string;
   readonly kubeadm: string;
-  /** The program of an external member. */
+  /** The binary of an external etcd member. */
   readonly etcd: string;
   readonly etcdctl: string;
   readonly etcdutl: string;
@@ -28,7 +28,7 @@ export interface HostLayout {
 
   readonly kubeletUnit: string;
   readonly containerdUnit: string;
-  /** The unit of an external member. */
+  /** The unit of an external etcd member. */
   readonly etcdUnit: string;
 
   readonly containerdSocket: string;
@@ -37,7 +37,7 @@ export interface HostLayout {
 
   readonly staticPods: string;
   readonly kubernetesPki: string;
-  /** The files of an external member that somebody else installed. For Barque's own, the spec chooses them. */
+  /** The files of an external etcd member that another tool installed. For Barque's own members, the spec determines them. */
   readonly externalEtcd?: EtcdFiles;
 
   readonly adminConf: string;
@@ -60,7 +60,7 @@ export const adminKubectl = (layout: HostLayout, ...args: readonly string[]): st
   ...args,
 ];
 
-/** The same, for requests that may take a busy API server some seconds. */
+/** `adminKubectl` with a request timeout that allows for a busy API server. */
 export const kubectl = (layout: HostLayout, ...args: readonly string[]): string[] =>
   adminKubectl(layout, '--request-timeout=10s', ...args);
 
@@ -70,7 +70,7 @@ export const ctr = (layout: HostLayout, ...args: readonly string[]): string[] =>
   ...args,
 ];
 
-/** Has a directory for each running container. */
+/** The directory with the OCI bundle of each running container. */
 export const containerBundles = (layout: HostLayout): string => `${layout.containerdState}/io.containerd.runtime.v2.task/k8s.io`;
 
 export const manifestPath = (layout: HostLayout, pod: string): string => `${layout.staticPods}/${pod}.yaml`;

@@ -5,8 +5,8 @@ import { address, hostname, path } from './scalars.ts';
 export const nodeStorage = z.strictObject({ etcd: path, containerd: path, kubelet: path, logs: path });
 
 /**
- * The identity of a node: recorded when the cluster is first applied to it. From then on it is the only source of the node's
- * names in documents and certificates. If the host's own name changes later, that is reported and never taken over.
+ * The identity of a node, recorded at its first apply. From then on it is the only source of the node's names in configuration
+ * files and certificates. A later change of the host name is reported, never adopted.
  */
 export const nodeIdentity = z.strictObject({
   /** The node's name in the spec. */

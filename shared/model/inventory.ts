@@ -15,13 +15,13 @@ export const inventoryHost = z.strictObject({
 export type InventoryHost = z.infer<typeof inventoryHost>;
 
 /**
- * What a site without internet needs from a bundle: `barque probe` writes this file at the site, `barque bundle build --for`
- * reads it where there is internet.
+ * What an air-gapped site needs in a bundle. `barque probe` writes this file on site, and `barque bundle build --for` reads it on
+ * a machine with internet access.
  */
 export const inventory = z.strictObject({
   schema: z.literal('barque-inventory/v1'),
   kubernetes: semver,
-  /** The kind of pod network in the spec. */
+  /** The CNI plugin in the spec. */
   network: z.string().regex(/^[a-z][a-z0-9-]{0,31}$/),
   /** OS packages that the spec requests. */
   packages: z.array(packageChoice).max(1000).default([]),

@@ -10,17 +10,17 @@ const kubeconfigs = [
 ];
 
 /** Root's SSH key for the other nodes, if the spec enables mutual trust. */
-// The name is that on existing nodes; ssh tells the type of a key by its content.
+// Existing nodes use this name. ssh detects the key type from the content.
 export const nodeTrustKeyFile = '/root/.ssh/barque_ed25519';
 
 /**
- * Whether a file on a node can contain a private key: a kubeconfig, anything in a directory named pki, or the SSH key for mutual
- * trust. Such files are never backed up: replacing or removing one must really end the old key.
+ * Whether a file on a node may contain a private key: a kubeconfig, anything in a pki directory, or the SSH key for mutual trust.
+ * Such files are never backed up, so that replacing or removing one destroys the old key.
  */
 export const holdsKeys = (path: string): boolean =>
   path.includes('/pki/') || /^\/etc\/kubernetes\/[^/]+\.conf$/.test(path) || path === nodeTrustKeyFile;
 
-/** Where earlier versions of Barque kept backups of such files on a node. */
+/** The paths where earlier Barque versions backed up key files on a node. */
 export const keptKeyFiles = ({ master }: { readonly master: boolean }): readonly string[] =>
   [nodeTrustKeyFile, ...(master ? [layout.kubernetesPki, layout.etcdPki, ...kubeconfigs] : [])].map(
     (path) => `${layout.state}/before/kept${path}`,

@@ -13,7 +13,7 @@ export const handOver = z.strictObject({
   /** The number of secrets in it. */
   secrets: z.int().min(0),
 });
-/** A copy of the cluster's keys that was made for somebody else. */
+/** Records that a copy of the cluster's keys was handed over. */
 export type HandOverRecord = z.infer<typeof handOver>;
 
 /** The schema of an `ErasureRecord`. */
@@ -25,5 +25,5 @@ export const erasure = z.strictObject({
   /** Other erased files, by their paths in the workspace. */
   files: z.array(z.string()),
 });
-/** The record that the cluster's keys were erased here. */
+/** Records that the cluster's keys were erased from this workspace. */
 export type ErasureRecord = z.infer<typeof erasure>;

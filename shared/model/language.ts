@@ -1,5 +1,5 @@
-/** The languages of the interface and of all texts for people. */
+/** The languages of the UI and of all user-facing text. */
 export type Language = 'en' | 'zh';
 
-/** A text in every language. */
+/** A text with its translations. */
 export type Words = Readonly<Record<Language, string>>;

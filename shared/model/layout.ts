@@ -1,33 +1,33 @@
 import type { HostLayout } from './host-layout.ts';
 
-/** Barque's own state, which is in the same place on every host, whoever installed it. */
+/** The paths of Barque's own state. They are the same on every host, whichever tool installed it. */
 export const barqueFiles = {
   /** State: leases, supervised commands, backups of changed files, the blob store. */
   state: '/var/lib/barque',
-  /** The uid of the cluster that the host belongs to. */
+  /** The cluster marker: it contains the uid of the cluster that the host belongs to. */
   mark: '/var/lib/barque/cluster',
   /** On a master: a replica of the workspace's record. */
   record: '/var/lib/barque/cluster-record.json',
-  /** On a master: proves that a deployment of this cluster finished. */
+  /** On a master: marks that a deployment of this cluster has finished. */
   completed: '/var/lib/barque/completed',
-  /** On a master: the spec that was applied last, for a workspace that was lost. It names secrets and holds none. */
+  /** On a master: the last applied spec, for recovering a lost workspace. It references secrets but contains none. */
   applied: '/var/lib/barque/cluster.yaml',
   /** The identity of the node, as the workspace recorded it. */
   identity: '/var/lib/barque/identity.json',
   /** The files that Barque and kubeadm wrote on the node, for finding and repairing drift. */
   baseline: '/var/lib/barque/baseline.json',
-  /** While this file exists, an etcd member may start without data: the cluster is being founded, or the member is joining. */
+  /** While this file exists, an etcd member may start without data: the cluster is bootstrapping, or the member is joining. */
   etcdFounding: '/var/lib/barque/etcd-founding',
-  /** Snapshots of etcd on their way from or to the operator's machine. */
+  /** etcd snapshots in transit to or from the operator's machine. */
   snapshots: '/var/lib/barque/snapshots',
-  /** Snapshots of etcd that a master makes by itself. */
+  /** The scheduled etcd snapshots of a master. */
   backups: '/var/lib/barque/backups',
   config: '/etc/barque',
   run: '/run/barque',
   manifests: '/etc/barque/manifests',
   units: '/etc/systemd/system',
   registryUnit: 'barque-registry.service',
-  /** Where static pod manifests are kept while their pods must not run. */
+  /** Static pod manifests are moved here to stop their pods. */
   stoppedManifests: '/etc/kubernetes',
 } as const;
 
@@ -53,19 +53,25 @@ export const barqueLayout = {
   controllerManagerConf: '/etc/kubernetes/controller-manager.conf',
   schedulerConf: '/etc/kubernetes/scheduler.conf',
   kubeletConf: '/etc/kubernetes/kubelet.conf',
-  /** Where kubeadm writes the kubelet's files, wherever the kubelet has its data. */
+  /** kubeadm writes the kubelet's files here, regardless of the kubelet's root directory. */
   kubeletConfig: '/var/lib/kubelet/config.yaml',
   kubeletFlags: '/var/lib/kubelet/kubeadm-flags.env',
   kubeletDropIn: '/etc/systemd/system/kubelet.service.d/10-kubeadm.conf',
   kubeletPki: '/var/lib/kubelet/pki',
 } as const satisfies HostLayout;
 
-/** All that Barque puts on a host. Only for code that installs, upgrades, repairs or removes it; other code uses `node.layout`. */
+/**
+ * Every path that Barque creates on a host. Only for code that installs, upgrades, repairs or removes them; other code uses
+ * `node.layout`.
+ */
 export const layout = {
   ...barqueFiles,
   ...barqueLayout,
   bin,
-  /** The store for programs, until the hand-over. /var is often another file system, from which each would have to be copied. */
+  /**
+   * The blob store for binaries, until handover. /var is often a separate file system, so each binary would have to be copied
+   * from there.
+   */
   programStore: '/opt/barque/blobs',
   cniBin: '/opt/cni/bin',
   containerdConfig: '/etc/barque/containerd.toml',
@@ -85,11 +91,11 @@ export const layout = {
   superAdminConf: '/etc/kubernetes/super-admin.conf',
 } as const;
 
-/** The unit files that Barque writes. */
+/** The path of a unit file that Barque writes. */
 export const unitPath = (unit: string): string => `${layout.units}/${unit}`;
 
-/** The PATH of everything that Barque starts on a node; its own programs come first. */
+/** The PATH of everything that Barque starts on a node. Barque's binaries come first. */
 export const nodePath = `${layout.bin}:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin`;
 
-/** The prefix that turns lines of the host's files into comments: swap in /etc/fstab, and kernel settings. */
+/** The prefix that comments out lines in the host's files: swap in /etc/fstab, and sysctls. */
 export const disabledLineMark = '# off for Kubernetes (Barque): ';

@@ -1,10 +1,10 @@
-/** The limits of a spec and of a list of nodes. The handbook and docs/spec.md state them. */
+/** The size limits of a spec and of a node list. They are documented in the handbook and in docs/spec.md. */
 export const limits = {
-  /** Of a cluster: https://kubernetes.io/docs/setup/best-practices/cluster-large/ */
+  /** Nodes per cluster: https://kubernetes.io/docs/setup/best-practices/cluster-large/ */
   nodes: 5000,
   specCharacters: 1_048_576,
-  /** Of a list of nodes as text. */
+  /** The length of a node list as text. */
   listCharacters: 2_097_152,
-  /** Of the file of a spec or a list, in any encoding, and of a workbook. */
+  /** The size of a spec or node list file in any encoding, or of an Excel workbook. */
   fileBytes: 4_194_304,
 } as const;

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { limits } from './limits.ts';
 
-// The state of a cluster as its hosts reported it. Text from hosts is limited and parsed, and never used as a name.
+// The cluster state as the hosts report it. Text from hosts is bounded and parsed, and never used as a name.
 
 const text = z.string().max(300);
 /** An etcd member id or revision: 64 bits, too long for a JSON number. Ids are hexadecimal, revisions decimal. */
@@ -28,7 +28,7 @@ export const etcdView = z.strictObject({
   revision,
   /** In bytes. */
   dbSize: z.number().int().min(0),
-  /** The part of it that a defragmentation would leave, in bytes. */
+  /** The size after a defragmentation, in bytes. */
   dbSizeInUse: z.number().int().min(0).optional(),
   /** In bytes; etcd 3.5 does not report it. */
   quota: z.number().int().min(1).optional(),
@@ -54,7 +54,10 @@ export const kubeNode = z.strictObject({
 });
 export type KubeNode = z.infer<typeof kubeNode>;
 
-/** The answer of one master's API server, asked at the master's own address. */
+/**
+ * The response of one master's API server, queried at the master's own address. `silent`: it did not respond. `said`: the error
+ * message.
+ */
 export const apiView = z.discriminatedUnion('kind', [
   /** `uid` is that of the namespace kube-system and identifies the cluster. */
   z.strictObject({ kind: z.literal('answers'), uid: text, nodes: z.array(kubeNode) }),
@@ -68,11 +71,11 @@ export const hostView = z.strictObject({
   /** The host's name in the spec. */
   host: text,
   reached: z.boolean(),
-  /** The cluster uid in the mark that Barque left on the host. */
+  /** The uid in the host's cluster marker file. */
   mark: text.optional(),
-  /** Files that only a member of a cluster has. */
+  /** Traces of a cluster: files that exist only on a cluster member. */
   signs: z.array(text).max(50),
-  /** Whether the host has the proof that this cluster was completed. */
+  /** Whether the host has the marker of a completed deployment of this cluster. */
   completed: z.boolean(),
   /** Whether kubeadm was started on it for this cluster. */
   kubeadmStarted: z.boolean(),
@@ -85,7 +88,7 @@ export const hostView = z.strictObject({
 });
 export type HostView = z.infer<typeof hostView>;
 
-/** The state of a cluster, with one request to each host. */
+/** The observed state of a cluster, gathered with one request per host. */
 export const observed = z.strictObject({
   /** Milliseconds since the epoch, by the operator's clock. */
   at: z.number().int(),

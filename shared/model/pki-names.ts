@@ -1,4 +1,4 @@
-/** The names under which certificates and private keys are stored, and under which a plan's documents refer to them. Pure. */
+/** The names under which certificates and private keys are stored, and by which a plan references them. */
 
 const pair = <Stem extends string>(stem: Stem) => ({ certificate: `${stem}.crt`, key: `${stem}.key` }) as const;
 const credential = <Stem extends string>(stem: Stem) => ({ ...pair(stem), kubeconfig: `${stem}.conf` }) as const;
@@ -17,9 +17,9 @@ export const pkiNames = {
   etcdPeer: (master: string) => pair(`pki.etcd.${master}.peer`),
   etcdClient: pair('pki.etcd.client'),
   admin: credential('pki.admin'),
-  /** The client certificate of a kubelet: kept for masters from their join on, for workers from the first renewal. */
+  /** A kubelet's client certificate. It is stored for masters when they join, and for workers at the first renewal. */
   kubelet: (node: string) => pair(`pki.kubelet.${node}`),
-  // kubeadm makes these on the nodes; they are kept from the first renewal on
+  // kubeadm issues these on the nodes; they are stored from the first renewal on
   kubeletServer: (node: string) => pair(`pki.kubelet-server.${node}`),
   apiServer: (master: string) => pair(`pki.apiserver.${master}`),
   apiServerKubeletClient: (master: string) => pair(`pki.apiserver-kubelet-client.${master}`),
@@ -36,7 +36,7 @@ export const pkiNames = {
   join: (node: string) => credential(`join.${node}`),
 } as const;
 
-/** All names that belong to one node. */
+/** The names of all certificates and keys of one node. */
 export const namesOfNode = (node: string): PairNames[] =>
   Object.values(pkiNames).flatMap((entry) => (typeof entry === 'function' ? [entry(node)] : []));
 
@@ -45,7 +45,7 @@ export const joiningNode = (secret: string): string | undefined => /^join\.(.+)\
 
 /** The certificate of a user with a kubeconfig; only the user has the key. */
 export const userCertificate = (user: string): string => `pki.user.${user}.crt`;
-/** Such a certificate is not renewed with the cluster's: whoever needs another is given one. */
+/** User certificates are not renewed with the cluster's; a new one is issued on request. */
 export const isUserCertificate = (name: string): boolean => name.startsWith('pki.user.') && name.endsWith('.crt');
 
 /** The secret with a node's SSH key for the other nodes; the public key is derived from it. */

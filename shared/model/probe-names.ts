@@ -11,6 +11,6 @@ const names: Readonly<Record<string, Words>> = {
   'pod-to-pod': { en: 'Pod to pod', zh: 'Pod 间通信' },
 };
 
-/** The ids of other probes, such as `Service default/shop`, are their names in both languages. */
+/** The display name of an availability probe. Other probes, such as `Service default/shop`, are shown by id. */
 export const probeName = (id: string, language: Language): string =>
   (Object.hasOwn(names, id) ? names[id]?.[language] : undefined) ?? id;

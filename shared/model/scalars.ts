@@ -9,7 +9,7 @@ export const address = z.ipv4(as('address'));
 export const cidr = z
   .cidrv4({ ...as('cidr'), abort: true })
   .refine((c) => ipaddr.IPv4.networkAddressFromCIDR(c).toString() === c.split('/')[0], as('cidr'));
-/** IPv4 addresses from one to another, such as 10.0.0.200-10.0.0.220, or as a network. */
+/** An IPv4 range such as 10.0.0.200-10.0.0.220, or a CIDR. */
 export const addressRange = z.string(as('addressRange')).refine((text) => {
   const [from = '', to, ...more] = text.split('-');
   if (to === undefined) return cidr.safeParse(text).success;
@@ -17,20 +17,20 @@ export const addressRange = z.string(as('addressRange')).refine((text) => {
 }, as('addressRange'));
 export const port = z.int(as('port')).min(1, as('port')).max(65535, as('port'));
 const label = '[a-z0-9]([a-z0-9-]*[a-z0-9])?';
-const names = new RegExp(`^${label}(\\.${label})*$`);
+const hostnamePattern = new RegExp(`^${label}(\\.${label})*$`);
 /**
  * A name whose last part is a number is read as an address wherever it is used (RFC 3696, 2); 10.0.0.300 is neither a valid name
  * nor an address.
  */
-const domains = new RegExp(`^(?!.*(^|\\.)\\d+$)${label}(\\.${label})*$`);
+const domainPattern = new RegExp(`^(?!.*(^|\\.)\\d+$)${label}(\\.${label})*$`);
 /** A host name according to RFC 1123 that Kubernetes accepts for a node: lower case, digits, `-` and `.`. */
 export const hostname = z
   .string(as('hostname'))
   .max(63, { ...as('hostname'), abort: true })
-  .regex(names, as('hostname'));
+  .regex(hostnamePattern, as('hostname'));
 const upTo63 = z.string(as('dnsName')).max(63, { ...as('dnsName'), abort: true });
-export const clusterName = upTo63.regex(names, as('dnsName'));
-export const dnsName = upTo63.regex(domains, as('dnsName'));
+export const clusterName = upTo63.regex(hostnamePattern, as('dnsName'));
+export const dnsName = upTo63.regex(domainPattern, as('dnsName'));
 export const addressOrName = z.union([address, dnsName], as('addressOrName'));
 /** The name of a NIC on Linux (IFNAMSIZ 16), limited to characters that need no quoting. */
 export const interfaceName = z.string(as('interface')).regex(/^[A-Za-z0-9._@-]{1,15}$/, as('interface'));
@@ -39,7 +39,7 @@ export const path = z.string(as('path')).regex(/^(\/(?!\.\.?(\/|$))[A-Za-z0-9._@
 /** A user of a host or a registry; also DOMAIN\\name and name@domain. */
 export const user = z.string(as('user')).regex(/^[^\s:\p{C}]{1,128}$/u, as('user'));
 export const secretName = z.string(as('secretName')).regex(/^[a-z0-9][a-z0-9.-]{0,62}$/, as('secretName'));
-/** One or a few certificates in PEM format, and nothing between them. */
+/** One to eight PEM certificates, with nothing between them. */
 export const certificatePem = z
   .string(as('certificate'))
   .max(65_536, { ...as('certificate'), abort: true })
@@ -63,9 +63,9 @@ export const partName = z.string(as('partName')).regex(/^[A-Za-z0-9][A-Za-z0-9._
 export const isManifestName = (name: string): boolean => /\.(ya?ml|json)$/i.test(name);
 /** The name of a namespace: a label (RFC 1123). */
 export const namespace = z.string(as('namespace')).regex(/^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/, as('namespace'));
-/** The name of a release of Helm. */
+/** The name of a Helm release. */
 export const releaseName = z.string(as('releaseName')).regex(/^[a-z0-9]([a-z0-9-]{0,51}[a-z0-9])?$/, as('releaseName'));
-/** A size such as 512Mi or 8Gi, in bytes. */
+/** Parses a size such as 512Mi or 8Gi into bytes. */
 export const bytesOf = (size: string): number => parseInt(size, 10) * 2 ** (size.endsWith('Gi') ? 30 : 20);
 /** The quota of etcd's database. */
 export const quota = z

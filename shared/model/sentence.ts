@@ -1,14 +1,14 @@
-/** Who reads a text: at the command line, or in the window. */
+/** The front end that shows a message: the CLI, or the UI (`window`). */
 export type Reader = 'cli' | 'window';
 
-/** A text that says another thing to each reader, such as an option to the one and a page to the other. */
+/** A message that differs by front end, for example naming a flag in the CLI and a page in the UI. */
 export type ForEach = Readonly<Record<Reader, string>>;
-/** A text for all readers, for each its own, or for only one of them. */
+/** A message for both front ends, with a variant for each, or for only one. */
 export type Sentence = string | Readonly<Partial<ForEach>>;
 
-/** What a reader is told. */
-export const saidTo = (reader: Reader, text: string | ForEach): string => (typeof text === 'string' ? text : text[reader]);
+/** Selects the variant of a message for a front end. */
+export const saidTo = (frontEnd: Reader, text: string | ForEach): string => (typeof text === 'string' ? text : text[frontEnd]);
 
-/** The sentences that are meant for a reader. */
-export const sentencesFor = (reader: Reader, all: readonly Sentence[]): string[] =>
-  all.flatMap((one) => (typeof one === 'string' ? one : (one[reader] ?? [])));
+/** Selects the messages that apply to a front end. */
+export const sentencesFor = (frontEnd: Reader, messages: readonly Sentence[]): string[] =>
+  messages.flatMap((message) => (typeof message === 'string' ? message : (message[frontEnd] ?? [])));

@@ -1,7 +1,7 @@
 import type { Words } from '../model/language.ts';
 
-interface PhaseWords extends Words {
-  /** The heading of its column in a run's matrix, short enough for all phases to fit. */
+interface PhaseLabel extends Words {
+  /** The column heading in a run's progress matrix, short enough for all phases to fit. */
   readonly heads: Readonly<Record<keyof Words, readonly [narrow: string, wide: string]>>;
 }
 
@@ -26,7 +26,7 @@ export const phaseWords = {
   power: { en: 'shutdown and start', zh: '停机与启动', heads: { en: ['Power', 'Power'], zh: ['启停', '启停'] } },
   maintenance: { en: 'node maintenance', zh: '节点维护', heads: { en: ['Nodes', 'Node maintenance'], zh: ['维护', '节点维护'] } },
   drill: { en: 'failover drill', zh: '故障切换测试', heads: { en: ['Drill', 'Failover drill'], zh: ['切换', '故障切换测试'] } },
-} as const satisfies Readonly<Record<string, PhaseWords>>;
+} as const satisfies Readonly<Record<string, PhaseLabel>>;
 
 export type Phase = keyof typeof phaseWords;
 export const phases = Object.keys(phaseWords) as readonly Phase[];

@@ -13,7 +13,7 @@ export interface StepDraft<Node extends Named = Named> {
   readonly kind: StepKind;
   /** The node where it runs. */
   readonly node: Node;
-  /** The node that it is about, if that is another one: it may be unreachable, or not exist yet. */
+  /** The node that the step acts on, if it runs on another one. That node may be unreachable, or not exist yet. */
   readonly of?: Named;
   readonly needs?: readonly string[];
   readonly risk?: Risk;
@@ -26,20 +26,21 @@ export interface StepDraft<Node extends Named = Named> {
 }
 
 /**
- * The resources of a step that depend on something other than the spec and the node: on which nodes or masters there are, or on a secret, which can
- * change at any time (`always`). Existing nodes get only these when that changes.
+ * The resources of a step that depend on more than the spec and the node. `whom` says on what: the set of `nodes`, the set of
+ * `masters`, or a secret, which can change at any time (`always`). When that changes, existing nodes receive only these
+ * resources.
  */
 export interface Naming {
   readonly whom: 'nodes' | 'masters' | 'always';
   readonly resources: readonly Resource[];
-  /** Whether a joining node runs this step only after all others have its name. */
+  /** Whether a joining node runs this step only after all existing nodes have been updated to include it. */
   readonly first?: true;
 }
 
 /** The id of a step: its kind and its node. It is the same in every plan for the same cluster. */
 export const stepId = ({ title }: StepKind, node: Named): StepId => `${title}/${node.name}`;
 
-/** Makes a step from its draft. @param priority of several steps that are ready, the one with the highest starts first */
+/** Builds a step from its draft. @param priority among the steps that are ready, the highest starts first */
 export const step = ({ kind, node, of = node, ...draft }: StepDraft, priority: number): Step => ({
   id: stepId(kind, of),
   phase: draft.phase,

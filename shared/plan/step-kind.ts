@@ -2,20 +2,20 @@ import type { Words } from '../model/language.ts';
 
 export type { Words };
 
-/** A kind of step: its texts and usual time, without host and resources. */
+/** A kind of step: its labels and typical duration, independent of host and resources. */
 export interface StepKind {
   /** Its name in plans and journals. Later versions of Barque read it too, so it must not change. */
   readonly title: string;
   readonly words: Words;
   /**
-   * How long it usually takes, in ms: the median over six deployments of three masters and a worker in the lab (all nodes on one
-   * machine with two processors, transfers over loopback). On a slower line or disk all steps take longer by a similar factor,
-   * which `timeLeft` learns during a run.
+   * The typical duration in ms: the median of six lab deployments of three masters and a worker (all nodes on one machine with
+   * two CPUs, transfers over loopback). A slower network or disk slows all steps by a similar factor, which `timeLeft` estimates
+   * during a run.
    */
   readonly usualMs?: number;
   /**
-   * The consequences of skipping it; absent if the cluster would not work without it, data could be lost, or a secret would stay
-   * on a host.
+   * The consequences of skipping the step. Absent if it cannot be skipped: the cluster would not work, data could be lost, or a
+   * secret would stay on a host.
    */
   readonly without?: Words;
 }

@@ -131,15 +131,15 @@ const ordering: readonly Mutant[] = [
   {
     name: 'stacked-members-join-in-parallel',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "const inTurns = !external || site.scope.kind === 'follow';",
-    instead: "const inTurns = site.scope.kind === 'follow';",
+    text: "const isSequential = !external || site.scope.kind === 'follow';",
+    instead: "const isSequential = site.scope.kind === 'follow';",
     killers: ['shared/operations/planner/plan.test.ts'],
   },
   {
     name: 'masters-join-running-cluster-in-parallel',
     file: 'shared/operations/planner/control-plane.ts',
-    text: "const inTurns = !external || site.scope.kind === 'follow';",
-    instead: 'const inTurns = !external;',
+    text: "const isSequential = !external || site.scope.kind === 'follow';",
+    instead: 'const isSequential = !external;',
     killers: ['shared/operations/planner/scope.test.ts'],
   },
   {
@@ -180,15 +180,15 @@ const ordering: readonly Mutant[] = [
   {
     name: 'master-serves-before-it-is-ready',
     file: 'shared/operations/planner/rolling-update.ts',
-    text: '...(aside?.back ?? []), ready([node], after ? 360 : 120)',
-    instead: '...(aside?.back ?? [])',
+    text: '...(vipRelease?.back ?? []), ready([node], after ? 360 : 120)',
+    instead: '...(vipRelease?.back ?? [])',
     killers: ['shared/operations/renew/renew.test.ts'],
   },
   {
     name: 'services-restarted-in-parallel',
     file: 'shared/operations/planner/scope.ts',
-    text: 'const steps = inTurns(afterOthers(onceKnown(kept, joining)), joining);',
-    instead: 'const steps = afterOthers(onceKnown(kept, joining));',
+    text: 'const steps = serializeRestarts(addCrossNodeDependencies(awaitExistingNodes(selected, joining)), joining);',
+    instead: 'const steps = addCrossNodeDependencies(awaitExistingNodes(selected, joining));',
     killers: ['shared/operations/planner/scope.test.ts'],
   },
   {
@@ -240,8 +240,8 @@ const safetyChecks: readonly Mutant[] = [
   {
     name: 'scope-not-applied',
     file: 'shared/operations/planner/plan.ts',
-    text: '    inScope(\n      site,\n      chapters.flatMap((chapter) => chapter(site)),\n    ),\n',
-    instead: '    chapters.flatMap((chapter) => chapter(site)),\n',
+    text: '    inScope(\n      site,\n      phasePlanners.flatMap((planPhase) => planPhase(site)),\n    ),\n',
+    instead: '    phasePlanners.flatMap((planPhase) => planPhase(site)),\n',
     killers: ['shared/operations/planner/scope.test.ts', 'electron/engine/operations/deployment.test.ts'],
   },
   {

@@ -1,4 +1,4 @@
-/** What a text says, which may be no JSON; undefined then. */
+/** Parses JSON; returns undefined if the text is invalid. */
 export function jsonIn(text: string): unknown {
   try {
     return JSON.parse(text);

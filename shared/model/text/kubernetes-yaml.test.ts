@@ -19,24 +19,24 @@ test.each([
   ['1e3', 1000],
   ['2026-01-01', '2026-01-01'],
   ['~', null],
-])('%s is read as kubectl reads it, and written so that it reads the same again', (text, value) => {
+])('parses the scalar %s as kubectl does, and round-trips it', (text, value) => {
   const [read] = objectsIn(`${object}value: ${text}\n`);
   expect(read?.['value']).toBe(value);
   expect(objectsIn(yaml(read ?? {}))).toEqual([read]);
 });
 
-test('empty documents are left out, and what is no object is refused', () => {
+test('skips empty documents, and rejects a document that is not a Kubernetes object', () => {
   expect(objectsIn(`---\n# nothing\n---\n${object}---\n`)).toHaveLength(1);
   expect(() => objectsIn('a: 1')).toThrow();
 });
 
-test('the objects of a list are read one by one, and values are merged', () => {
+test('expands a List into its items, and resolves YAML merge keys', () => {
   const listed = 'apiVersion: v1\nkind: List\nitems:\n- { apiVersion: v1, kind: A, metadata: { name: a } }\n';
   expect(objectsIn(listed).map(({ kind }) => kind)).toEqual(['A']);
   expect(objectsIn(`${object}one: &one { a: 1 }\ntwo: { <<: *one, b: 2 }\n`)[0]?.['two']).toEqual({ a: 1, b: 2 });
 });
 
-test('a small text that stands for a huge document is refused', () => {
+test('rejects aliases that expand to a huge document', () => {
   const levels = Array.from({ length: 9 }, (_, i) => `a${i + 1}: &a${i + 1} [${Array(9).fill(`*a${i}`).join()}]\n`).join('');
   expect(() => objectsIn(`${object}a0: &a0 [x]\n${levels}`)).toThrow('alias');
 });

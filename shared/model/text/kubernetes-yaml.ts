@@ -12,68 +12,69 @@ const kubernetesObject = z.looseObject({
     annotations: z.record(z.string(), z.string()).optional(),
   }),
 });
-/** An object of the Kubernetes API, with whatever else belongs to its kind. */
+/** A Kubernetes API object, including the fields specific to its kind. */
 export type KubernetesObject = z.infer<typeof kubernetesObject>;
 
-/** Checked apart: a schema moves its keys to the front, and the text of an applied manifest must stay the same. */
-const labelled = z.object({ metadata: z.object({ labels: z.record(z.string(), z.string().nullable()).nullish() }) });
+/** Validated separately: a schema moves its keys to the front, and the text of an applied manifest must not change. */
+const labelsSchema = z.object({ metadata: z.object({ labels: z.record(z.string(), z.string().nullable()).nullish() }) });
 const list = z.object({ apiVersion: z.unknown().optional(), kind: z.string(), items: z.array(z.unknown()).nullable() });
 
-/** Whether a value is a mapping of YAML. */
+/** Whether a value is a YAML mapping. */
 export const isMapping = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** What should be an object: a document, or an item of a list. */
+/** A document or List item that has not been validated as a Kubernetes object yet. */
 export type Entry = YamlDocument;
 
 /** The documents of a manifest, with lists replaced by their items. @throws {ManifestError} */
-export const entriesIn = (manifest: string): Entry[] => documentsIn(manifest).flatMap(itemsOf);
+export const entriesIn = (manifest: string): Entry[] => documentsIn(manifest).flatMap(expandLists);
 
-function itemsOf(document: YamlDocument): Entry[] {
+function expandLists(document: YamlDocument): Entry[] {
   const { data } = list.safeParse(document.value);
   if (!data?.kind.endsWith('List')) return [document];
   const { apiVersion, kind, items } = data;
-  // the API leaves the type out of the items of a RoleList and the like
-  const typed = (item: unknown) =>
+  // the API omits apiVersion and kind from the items of a typed list such as RoleList
+  const withType = (item: unknown) =>
     isMapping(item) && !item['kind'] && !item['apiVersion'] ? { ...item, apiVersion, kind: kind.slice(0, -'List'.length) } : item;
   return (items ?? []).flatMap((item, i) =>
-    itemsOf({ value: typed(item), lineOf: (path) => document.lineOf(['items', i, ...path]) }),
+    expandLists({ value: withType(item), lineOf: (path) => document.lineOf(['items', i, ...path]) }),
   );
 }
 
-/** A key without a value, as templates leave it, counts as absent; an annotation without one is empty. */
+/** A null key, as templates often produce, counts as absent; a null annotation becomes an empty string. */
 function withoutNulls(value: unknown): unknown {
   if (!isMapping(value) || !isMapping(value['metadata'])) return value;
   const { namespace, annotations, ...others } = value['metadata'];
   const filled = isMapping(annotations)
     ? Object.fromEntries(Object.entries(annotations).map(([key, text]) => [key, text ?? '']))
     : annotations;
-  const given = Object.entries({ namespace, annotations: filled }).filter(([, one]) => one !== null && one !== undefined);
-  return { ...value, metadata: { ...others, ...Object.fromEntries(given) } };
+  const presentFields = Object.entries({ namespace, annotations: filled }).filter(([, one]) => one !== null && one !== undefined);
+  return { ...value, metadata: { ...others, ...Object.fromEntries(presentFields) } };
 }
 
-const expectations: Readonly<Record<string, string>> = { string: 'a string', array: 'a list' };
+const typeNames: Readonly<Record<string, string>> = { string: 'a string', array: 'a list' };
 
-/** The value of an entry in the form of a schema. @throws {ManifestError} with the line of the first field that does not fit */
+/** Validates an entry against a schema. @throws {ManifestError} with the line of the first invalid field */
 export function parseEntry<T>(schema: z.ZodType<T>, { value, lineOf }: Entry): T {
   const { data, error } = schema.safeParse(value, { reportInput: true });
   if (!error) return data;
   const [issue] = error.issues;
   const path = issue?.path ?? [];
   const field = path.map((key, i) => (typeof key === 'number' ? `[${key}]` : `${i > 0 ? '.' : ''}${String(key)}`)).join('');
-  const fault = (reason: string) => new ManifestError(lineOf(path), reason);
-  if (field === '') throw fault('it is not a Kubernetes object');
-  if (issue?.code !== 'invalid_type' || issue.input === undefined || issue.input === null) throw fault(`it lacks ${field}`);
-  if (issue.expected === 'string' && typeof issue.input !== 'object') throw fault(`${field} must be quoted`);
-  throw fault(`${field} must be ${expectations[issue.expected] ?? 'a mapping'}`);
+  const manifestError = (reason: string) => new ManifestError(lineOf(path), reason);
+  if (field === '') throw manifestError('it is not a Kubernetes object');
+  if (issue?.code !== 'invalid_type' || issue.input === undefined || issue.input === null)
+    throw manifestError(`it lacks ${field}`);
+  if (issue.expected === 'string' && typeof issue.input !== 'object') throw manifestError(`${field} must be quoted`);
+  throw manifestError(`${field} must be ${typeNames[issue.expected] ?? 'a mapping'}`);
 }
 
 /** @throws {ManifestError} */
 export function objectOf(entry: Entry): KubernetesObject {
   const object = parseEntry(kubernetesObject, { ...entry, value: withoutNulls(entry.value) });
-  parseEntry(labelled, entry);
+  parseEntry(labelsSchema, entry);
   return object;
 }
 
-/** The objects in a manifest, read as kubectl reads them. @throws {ManifestError} */
+/** Parses the objects in a manifest as kubectl does. @throws {ManifestError} */
 export const objectsIn = (manifest: string): KubernetesObject[] => entriesIn(manifest).map(objectOf);

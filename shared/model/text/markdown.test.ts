@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { blocksOf, markdownCell } from './markdown.ts';
 
-test('headings, paragraphs, lists and tables are read, with bold text and names', () => {
+test('parses headings, paragraphs, lists and tables, with bold text and inline code', () => {
   const text =
     '# Report\n\n**Practice.** See `a|b`\n\n- one\n- two\n\n| Node | Roles |\n| --- | --- |\n| m1 | master |\n| w1 |  |\n';
   expect(blocksOf(text)).toEqual([
@@ -23,7 +23,7 @@ test('headings, paragraphs, lists and tables are read, with bold text and names'
   ]);
 });
 
-test('numbered and wrapped lists, links and code are read', () => {
+test('parses numbered and wrapped lists, links and code blocks', () => {
   const text = '1. See [the log](logs.md#first)\n   of `m1`\n2. Then\n\n```yaml\na: 1\n\n- b\n```\n\n- one\n  more\n- two\n';
   expect(blocksOf(text)).toEqual([
     {
@@ -39,7 +39,7 @@ test('numbered and wrapped lists, links and code are read', () => {
   ]);
 });
 
-test('an escaped text comes back as it was, whatever is in it', () => {
+test('any text round-trips through an escaped table cell', () => {
   fc.assert(
     fc.property(fc.string({ minLength: 1, unit: fc.constantFrom(...'ab1|\\`*_[]<> -#'.split('')) }), (typed) => {
       const text = typed.replace(/\s+/g, ' ').trim();
@@ -50,6 +50,6 @@ test('an escaped text comes back as it was, whatever is in it', () => {
   );
 });
 
-test('a name in bold is shown without its backticks', () => {
+test('parses bold inline code as code, without the backticks', () => {
   expect(blocksOf('**`nfs`** stores')).toEqual([{ kind: 'paragraph', line: [{ text: 'nfs', as: 'code' }, { text: ' stores' }] }]);
 });

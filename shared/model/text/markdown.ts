@@ -1,13 +1,13 @@
-/** A part of a line: plain, bold, a name, or a link. */
+/** An inline element: plain text, bold text, code or a link. */
 export interface Span {
   readonly text: string;
   readonly as?: 'strong' | 'code';
-  /** Where a link leads to, as it was written. */
+  /** The link target, as written. */
   readonly to?: string;
 }
 type Line = readonly Span[];
 
-/** A part of a document. */
+/** A block element. */
 export type Block =
   | { readonly kind: 'heading'; readonly level: number; readonly line: Line }
   | { readonly kind: 'paragraph'; readonly line: Line }
@@ -16,55 +16,56 @@ export type Block =
   | { readonly kind: 'code'; readonly text: string };
 
 /**
- * Reads the Markdown of Barque's reports and of the handbook: headings, paragraphs, lists, tables and fenced code, with bold text, names and
- * links, and a backslash before characters that mean themselves. Anything else is a paragraph.
+ * Parses the Markdown subset of Barque's reports and handbook: headings, paragraphs, lists, tables and fenced code, with bold
+ * text, inline code, links and backslash escapes. Anything else becomes a paragraph.
  */
 export const blocksOf = (markdown: string): Block[] =>
   markdown
     // every second piece is the content of a fence, which may have empty lines
     .split(/^```.*\n([^]*?)^```$/m)
-    .flatMap((piece, at): Block[] => (at % 2 === 1 ? [{ kind: 'code', text: piece.trimEnd() }] : textBlocksOf(piece)));
+    .flatMap((piece, index): Block[] => (index % 2 === 1 ? [{ kind: 'code', text: piece.trimEnd() }] : parseTextBlocks(piece)));
 
-const textBlocksOf = (text: string): Block[] =>
+const parseTextBlocks = (text: string): Block[] =>
   text
     .split(/\n{2,}/)
     .map((part) => part.trim())
     .filter((part) => part !== '')
-    .map(blockOf);
+    .map(parseBlock);
 
-function blockOf(part: string): Block {
-  const [, marks, title] = /^(#{1,6}) (.*)$/.exec(part) ?? [];
-  if (marks !== undefined && title !== undefined) return { kind: 'heading', level: marks.length, line: spansOf(title) };
-  if (part.startsWith('- ')) return { kind: 'list', items: itemsOf(part, /^- /m) };
-  if (part.startsWith('1. ')) return { kind: 'list', numbered: true, items: itemsOf(part, /^\d+\. /m) };
+function parseBlock(part: string): Block {
+  const [, hashes, title] = /^(#{1,6}) (.*)$/.exec(part) ?? [];
+  if (hashes !== undefined && title !== undefined) return { kind: 'heading', level: hashes.length, line: parseSpans(title) };
+  if (part.startsWith('- ')) return { kind: 'list', items: parseListItems(part, /^- /m) };
+  if (part.startsWith('1. ')) return { kind: 'list', numbered: true, items: parseListItems(part, /^\d+\. /m) };
   const lines = part.split('\n');
   const [head = '', rule = '', ...rows] = lines;
-  if (head.startsWith('|') && /^\|[ :|-]+\|$/.test(rule)) return { kind: 'table', head: cellsOf(head), rows: rows.map(cellsOf) };
-  return { kind: 'paragraph', line: spansOf(lines.join(' ')) };
+  if (head.startsWith('|') && /^\|[ :|-]+\|$/.test(rule))
+    return { kind: 'table', head: parseCells(head), rows: rows.map(parseCells) };
+  return { kind: 'paragraph', line: parseSpans(lines.join(' ')) };
 }
 
-/** The items of a list; one may continue on the following lines. */
-const itemsOf = (list: string, mark: RegExp): Line[] =>
+/** Parses the items of a list. An item may span several lines. */
+const parseListItems = (list: string, marker: RegExp): Line[] =>
   list
-    .split(mark)
+    .split(marker)
     .slice(1)
-    .map((item) => spansOf(item.trim().replace(/\n\s*/g, ' ')));
+    .map((item) => parseSpans(item.trim().replace(/\n\s*/g, ' ')));
 
-/** The cells of a table's row: a bar ends a cell unless a backslash is before it. */
-const cellsOf = (row: string): Line[] =>
-  [...row.replace(/^\|/, '').matchAll(/((?:\\.|[^|\\])*)\|/gs)].map(([, cell = '']) => spansOf(cell.trim()));
+/** Parses the cells of a table row. An unescaped `|` ends a cell. */
+const parseCells = (row: string): Line[] =>
+  [...row.replace(/^\|/, '').matchAll(/((?:\\.|[^|\\])*)\|/gs)].map(([, cell = '']) => parseSpans(cell.trim()));
 
-/** Each form of a span; then plain text up to the next character that may begin one, and that character if it begins none. */
-const spanForms = /\\(.)|`([^`]+)`|\*\*((?:\\.|[^*\\])+)\*\*|\[([^[\]\\]+)\]\(([^()\s]+)\)|[^\\`*[]+|[^]/gu;
+/** Matches each kind of span, then plain text up to the next special character, then a special character that starts no span. */
+const spanPattern = /\\(.)|`([^`]+)`|\*\*((?:\\.|[^*\\])+)\*\*|\[([^[\]\\]+)\]\(([^()\s]+)\)|[^\\`*[]+|[^]/gu;
 
-function spansOf(line: string): Span[] {
+function parseSpans(line: string): Span[] {
   const spans: Span[] = [];
   const add = (text: string, as?: Span['as']) => {
     const last = spans.at(-1);
     if (last !== undefined && last.as === as && last.to === undefined) spans.splice(-1, 1, { ...last, text: last.text + text });
     else if (text !== '') spans.push(as === undefined ? { text } : { text, as });
   };
-  for (const [found, literal, code, bold, link, to] of line.matchAll(spanForms)) {
+  for (const [found, literal, code, bold, link, to] of line.matchAll(spanPattern)) {
     if (literal !== undefined) add(/[\p{L}\p{N}\s]/u.test(literal) ? found : literal);
     else if (code !== undefined) add(code, 'code');
     else if (bold !== undefined && /^`[^`]+`$/.test(bold)) add(bold.slice(1, -1), 'code');

@@ -1,32 +1,33 @@
-// What chats, web pages, word processors and input methods leave in YAML. Every repair keeps the line numbers.
+// Detects and repairs artifacts that chats, web pages, word processors and input methods leave in pasted YAML. Repairs preserve
+// line numbers.
 
-/** Spaces that YAML takes for text: no-break, typographic and ideographic ones. As the content of a character class. */
+/** Spaces that YAML treats as text (no-break, typographic, ideographic), as the body of a regex character class. */
 export const oddSpaces = '\\u00a0\\u1680\\u2000-\\u200a\\u202f\\u205f\\u3000';
-/** Characters without a width: soft hyphen, joiners, direction marks, a byte-order mark inside the text. */
+/** Zero-width characters: soft hyphen, joiners, direction marks, a byte-order mark inside the text. */
 export const zeroWidth = '\\u00ad\\u200b-\\u200f\\u202a-\\u202e\\u2060\\u2066-\\u2069\\ufeff';
 
 const anySpace = new RegExp(`[${oddSpaces}]`, 'g');
 const anyZeroWidth = new RegExp(`[${zeroWidth}]`, 'g');
 
-/** Replaces odd spaces by plain ones, and removes characters without a width. */
+/** Replaces Unicode spaces with ASCII spaces, and removes zero-width characters. */
 export const withPlainSpaces = (text: string): string => text.replace(anyZeroWidth, '').replace(anySpace, ' ');
 
 export const linesOf = (text: string): string[] => text.split(/\r\n?|\n/);
 
 export const isFence = (line: string): boolean => /^(`{3,}|~{3,}) ?[\w-]*$/.test(withPlainSpaces(line).trim());
 
-/** The lines of a text, with the Markdown code fence around it emptied. */
+/** Splits a text into lines, and blanks the Markdown code fence around it. */
 export function unfencedLines(text: string): string[] {
   const lines = linesOf(text);
-  const isFilled = (line: string): boolean => withPlainSpaces(line).trim() !== '';
-  const [first, last] = [lines.findIndex(isFilled), lines.findLastIndex(isFilled)];
+  const isNonBlank = (line: string): boolean => withPlainSpaces(line).trim() !== '';
+  const [first, last] = [lines.findIndex(isNonBlank), lines.findLastIndex(isNonBlank)];
   // an indented fence at the end may belong to a block scalar, unless the text begins with one
   const isOuter = (line: string, i: number): boolean =>
     isFence(line) && (i === first || (i === last && (!/^\s/.test(line) || isFence(lines[first] ?? ''))));
   return lines.map((line, i) => (isOuter(line, i) ? '' : line));
 }
 
-/** A character as Unicode names it: U+00A0. */
+/** Formats a character's code point: U+00A0. */
 export const codePointOf = (character: string): string =>
   `U+${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
 
@@ -35,7 +36,10 @@ const quotedOrBlank = new RegExp(`(${quoted})|[ \\t${oddSpaces}${zeroWidth}]+`, 
 /** In a block scalar, ideographic spaces after plain ones begin a Chinese paragraph. */
 const indentation = new RegExp(`^(?! +\\u3000)[ ${oddSpaces}${zeroWidth}]+`);
 
-/** YAML without a code fence, and with plain spaces between its tokens. Quoted texts and the inside of values stay as they are. */
+/**
+ * Removes a code fence from YAML and normalises the spaces between its tokens. Quoted strings and spaces inside values are
+ * preserved.
+ */
 export function repairedYaml(text: string): string {
   /** The indentation of the line that began a block scalar. */
   let block: number | undefined;
@@ -46,8 +50,8 @@ export function repairedYaml(text: string): string {
     if (block !== undefined && depth > block)
       return /^ *-----(BEGIN|END) /.test(plain) ? plain : line.replace(indentation, withPlainSpaces);
     block = /[:-] +[|>][+\d-]{0,2}( +#.*| *)$/.test(plain) ? plain.search(/[^ -]/) : undefined;
-    return line.replace(quotedOrBlank, (found: string, inQuotes: string | undefined, at: number) => {
-      const [before = ':', after = '#'] = [line[at - 1], line[at + found.length]];
+    return line.replace(quotedOrBlank, (found: string, inQuotes: string | undefined, offset: number) => {
+      const [before = ':', after = '#'] = [line[offset - 1], line[offset + found.length]];
       const isBetweenTokens = /[-:,[{]/.test(before) || /[#:,\]}]/.test(after);
       return inQuotes === undefined && isBetweenTokens ? withPlainSpaces(found) : found;
     });
@@ -57,7 +61,7 @@ export function repairedYaml(text: string): string {
 
 export type ArtifactKind = 'fence' | 'space' | 'zero-width' | 'quote' | 'full-width' | 'encoding';
 
-/** Something in a line that looks like YAML and is not. */
+/** A character or code fence that looks like valid YAML but is not. */
 export interface Artifact {
   readonly line: number;
   readonly kind: ArtifactKind;
@@ -73,17 +77,17 @@ const artifacts: readonly (readonly [ArtifactKind, RegExp])[] = [
   ['quote', /(?<=^|[ :,[{])[“”‘’„«]/],
 ];
 
-/** The first artifact of a line, wherever it is. */
+/** Finds the first artifact in a line, including inside comments and quotes. */
 export function artifactIn(text: string, line: number): Artifact | undefined {
   if (isFence(text)) return { line, kind: 'fence', character: codePointOf(text.trim()) };
-  for (const [kind, form] of artifacts) {
-    const found = form.exec(text)?.[0];
+  for (const [kind, pattern] of artifacts) {
+    const found = pattern.exec(text)?.[0];
     if (found !== undefined) return { line, kind, character: codePointOf(found.slice(-1)) };
   }
   return undefined;
 }
 
-/** The artifacts of a text outside its comments and quoted texts, one a line. */
+/** Finds the artifacts outside comments and quoted strings, at most one per line. */
 export const artifactsIn = (text: string): Artifact[] =>
   linesOf(text).flatMap(
     (line, i) => artifactIn(line.replace(new RegExp(quoted, 'g'), '""').replace(/(^|\s)#.*/, ''), i + 1) ?? [],

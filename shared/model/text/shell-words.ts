@@ -1,8 +1,8 @@
-/** One word of a POSIX shell, whatever is in it: a word of harmless characters stays as it is. */
+/** Quotes an argument for a POSIX shell, unless it has only safe characters. */
 export const quoted = (word: string): string => (/^[\w./:=@%+,-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
-/** A command line of these words. */
+/** Joins arguments into a quoted command line. */
 export const commandLine = (argv: readonly string[]): string => argv.map(quoted).join(' ');
 
-/** A comment that stays one line and carries nothing that a terminal would obey. */
+/** Formats a one-line shell comment without control characters. */
 export const comment = (text: string): string => `# ${text.replace(/[\p{C}\p{Z}]+/gu, ' ').trim()}`;

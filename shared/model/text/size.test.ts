@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { sizeText } from './size.ts';
 
-test('a size has the unit that people would choose', () => {
+test('formats a size in the largest decimal unit that fits', () => {
   expect([0, 93, 12e6, 2_147_483_648, 5e9, 3.2e15].map(sizeText)).toEqual([
     '0 bytes',
     '93 bytes',

@@ -1,9 +1,9 @@
 import { nodePath } from '../layout.ts';
 
-/** A value inside of a systemd unit, where `%` begins a specifier. */
+/** Escapes a value for a systemd unit, where `%` begins a specifier. */
 export const unitValue = (text: string): string => text.replaceAll('%', '%%');
 
-/** Barque's programs come first on the PATH of whatever it starts. */
+/** Puts Barque's binaries first on a unit's PATH. */
 export const pathEnvironment = `Environment=PATH=${nodePath}`;
 
 /** The variables that make a program use a proxy. */
@@ -15,5 +15,5 @@ export const proxyVariables = ['HTTP_PROXY', 'HTTPS_PROXY', 'ALL_PROXY', 'http_p
  */
 export const noProxyEnvironment = `Environment=${proxyVariables.map((name) => `${name}=`).join(' ')}`;
 
-/** Keeps a unit from starting on an empty directory while the disk that belongs there is not mounted yet. */
+/** Prevents a unit from starting on an empty mount point before its disk is mounted. */
 export const requiresMounts = (...paths: readonly string[]): string => `RequiresMountsFor=${paths.map(unitValue).join(' ')}`;

@@ -11,8 +11,8 @@ import {
   YAMLException,
 } from 'js-yaml';
 
-// Facts: kubectl and Helm cut a file at its `---` lines and read each part with sigs.k8s.io/yaml, which follows YAML 1.1. In its resolve.go,
-// plain scalars go through Go's ParseInt with base 0.
+// Facts: kubectl and Helm split a file at its `---` lines and parse each part with sigs.k8s.io/yaml, which follows YAML 1.1. In
+// its resolve.go, plain scalars go through Go's ParseInt with base 0.
 
 const integer = defineScalarTag<number>('tag:yaml.org,2002:int', {
   implicit: true,
@@ -38,7 +38,7 @@ const schema = CORE_SCHEMA.withTags(
   asText('tag:yaml.org,2002:value'),
 );
 
-/** A manifest cannot be read. The reason is in English; `because` translates it. */
+/** A manifest cannot be parsed. The reason is in English; `because` translates it. */
 export class ManifestError extends Error {
   override readonly name = 'ManifestError';
   /** The first line is 1. */
@@ -56,27 +56,27 @@ export type Path = readonly PropertyKey[];
 
 export interface YamlDocument {
   readonly value: unknown;
-  /** The line of a field in the whole text, or of the nearest one above it. */
+  /** The line of a field in the whole text, or of its nearest existing ancestor. */
   readonly lineOf: (path: Path) => number;
 }
 
-/** What reading one text may still cost, in characters: a small text must neither fill the memory nor take minutes. */
+/** The remaining parsing budget, in characters: a small input must not exhaust memory or take minutes. */
 interface Budget {
   expanded: number;
   reread: number;
 }
 const nodeCost = 8;
-const deepest = 200;
+const maxDepth = 200;
 
 /**
- * The documents of a YAML text, or the objects of a JSON stream, as kubectl reads them: `0755` is an octal number, `yes` is true, and the last of
- * two equal keys counts. Empty documents are left out.
+ * Parses the documents of a YAML text, or the objects of a JSON stream, as kubectl does: `0755` is octal, `yes` is true, and the
+ * last duplicate key wins. Empty documents are skipped.
  * @throws {ManifestError}
  */
-export function documentsIn(whole: string): YamlDocument[] {
-  const budget = { expanded: nodeCost * whole.length + 2 ** 22, reread: 4 * whole.length + 2 ** 25 };
-  // files that were joined have a byte-order mark each
-  const text = whole
+export function documentsIn(input: string): YamlDocument[] {
+  const budget = { expanded: nodeCost * input.length + 2 ** 22, reread: 4 * input.length + 2 ** 25 };
+  // concatenated files may each have a byte-order mark
+  const text = input
     .replace(/\r\n?/g, '\n')
     .replace(/(^|\n)\uFEFF/g, '$1')
     .replace(/(^|\n)---#/g, '$1--- #');
@@ -84,30 +84,30 @@ export function documentsIn(whole: string): YamlDocument[] {
   let first = 1;
   return parts.flatMap((part, i) => {
     const start = first;
-    first += linesIn(part);
-    // directives belong to the next document, and say nothing that kubectl uses
+    first += countLines(part);
+    // directives belong to the next document, and kubectl ignores them
     const { values, source } = load(
       `${part.replace(/(^|\n)%YAML .*/g, '$1')}${i === parts.length - 1 ? '' : '\n'}`,
       start,
       budget,
     );
     return values.flatMap((value, index) => {
-      const lineOf = (path: Path) => start - 1 + linesIn(source.slice(0, offsetOf(source, index, path)));
-      if (!fits(value, budget, 0)) throw new ManifestError(lineOf([]), 'its aliases expand to too much data');
+      const lineOf = (path: Path) => start - 1 + countLines(source.slice(0, findOffset(source, index, path)));
+      if (!fitsBudget(value, budget, 0)) throw new ManifestError(lineOf([]), 'its aliases expand to too much data');
       return value === null || value === undefined ? [] : [{ value, lineOf }];
     });
   });
 }
 
-const linesIn = (text: string): number => text.split('\n').length;
+const countLines = (text: string): number => text.split('\n').length;
 
 /**
- * kubectl accepts any indentation between brackets and quotes, such as a closing `]` below its key; js-yaml does not. Spaces mean nothing
- * there, so such lines are indented until the document can be read.
+ * kubectl accepts any indentation inside brackets and quotes, such as a closing `]` below its key; js-yaml does not. Indentation
+ * is insignificant there, so such lines are indented until the document parses.
  */
 function load(text: string, start: number, budget: Budget): { readonly values: unknown[]; readonly source: string } {
   let source = text;
-  let opened: number | undefined;
+  let openingLine: number | undefined;
   for (;;) {
     try {
       return { values: loadAll(source, { schema, json: true }), source };
@@ -118,31 +118,31 @@ function load(text: string, start: number, budget: Budget): { readonly values: u
       // js-yaml has no position for a mapping as a key, which is what a template's {{ … }} is
       const braces = reason.includes('complex keys') ? lines.findIndex((line) => /^[ -]*([\w./-]+: +)?\{\{/.test(line)) : -1;
       const at = braces >= 0 ? braces : Math.min(mark?.line ?? 0, lines.length - 1);
-      const isShallow = reason === 'deficient indentation';
-      if (isShallow) opened ??= Math.max(at - 1, 0);
+      const isUnderIndented = reason === 'deficient indentation';
+      if (isUnderIndented) openingLine ??= Math.max(at - 1, 0);
       budget.reread -= source.length;
-      if (isShallow ? (lines[at] ?? '').trim() === '' : reason.startsWith('unexpected end of the'))
-        throw new ManifestError(start + (opened ?? at), 'a quote or a bracket is not closed');
-      if (!isShallow || budget.reread < 0) throw new ManifestError(start + at, reason);
-      const depth = lines.slice(0, at).reduce((most, line) => Math.max(most, line.search(/[^ -]/)), 0);
-      const own = (lines[at] ?? '').trimStart();
-      source = lines.with(at, `${' '.repeat(depth + 1)}${own}`).join('\n');
+      if (isUnderIndented ? (lines[at] ?? '').trim() === '' : reason.startsWith('unexpected end of the'))
+        throw new ManifestError(start + (openingLine ?? at), 'a quote or a bracket is not closed');
+      if (!isUnderIndented || budget.reread < 0) throw new ManifestError(start + at, reason);
+      const depth = lines.slice(0, at).reduce((max, line) => Math.max(max, line.search(/[^ -]/)), 0);
+      const content = (lines[at] ?? '').trimStart();
+      source = lines.with(at, `${' '.repeat(depth + 1)}${content}`).join('\n');
     }
   }
 }
 
-function fits(value: unknown, budget: Budget, depth: number): boolean {
+function fitsBudget(value: unknown, budget: Budget, depth: number): boolean {
   budget.expanded -= typeof value === 'string' ? value.length + 1 : nodeCost;
-  if (budget.expanded < 0 || depth > deepest) return false;
+  if (budget.expanded < 0 || depth > maxDepth) return false;
   if (typeof value !== 'object' || value === null) return true;
   if (!Array.isArray(value)) budget.expanded -= Object.keys(value).join('').length;
-  return Object.values(value).every((inner) => fits(inner, budget, depth + 1));
+  return Object.values(value).every((inner) => fitsBudget(inner, budget, depth + 1));
 }
 
-/** Where a path leads in one document of a text. Only faults need it, so the text is parsed again. */
-function offsetOf(source: string, document: number, path: Path): number {
+/** Finds the offset of a path in one document of a text. Only errors need it, so the text is parsed again. */
+function findOffset(source: string, document: number, path: Path): number {
   const events = parseEvents(source, {});
-  /** The event after the node that begins with this one. */
+  /** The index of the first event after the node that starts at `begin`. */
   const after = (begin: number): number => {
     let at = begin;
     for (let open = 0; at === begin || open > 0; at++) {

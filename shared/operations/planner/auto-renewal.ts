@@ -12,7 +12,7 @@ import type { StepDraft } from './step.ts';
 
 const { directory, script, kubeadmConfig, etcdAuthorityKey, service, timer } = autoRenewal;
 
-/** The masters renew their certificates by themselves, if the spec asks for it. */
+/** Installs the timer that renews each master's certificates, if the spec enables `autoRenew`. */
 export function renewalTimers(site: Site): StepDraft[] {
   const { spec, masters, first } = site;
   if (spec.certificates.autoRenew !== true) return [];
@@ -37,7 +37,7 @@ export function renewalTimers(site: Site): StepDraft[] {
   }));
 }
 
-/** What ends that on a master, where a former spec asked for it and this one does not. */
+/** Removes the renewal timer from a master, if a previous spec enabled it and this one does not. */
 export const noRenewalTimer = ({ spec, formerly }: Site): Resource[] =>
   spec.certificates.autoRenew !== true && formerly.some(({ certificates }) => certificates.autoRenew === true)
     ? [

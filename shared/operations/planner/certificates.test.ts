@@ -9,11 +9,11 @@ import { layout } from '../../model/layout.ts';
 
 const pki = '/etc/kubernetes/pki';
 /** The files that the step for the first master writes. */
-function filesOf(change: Change = {}): FileResource[] {
+function planFiles(change: Change = {}): FileResource[] {
   const [step] = certificates(siteWith(change));
   return step?.resources.filter((resource) => resource.kind === 'file') ?? [];
 }
-const named = (...names: string[]) => names.map((name) => `${pki}/${name}`).sort();
+const inPkiDirectory = (...names: string[]) => names.map((name) => `${pki}/${name}`).sort();
 const pairs = (...names: string[]) => names.flatMap((name) => [`${name}.crt`, `${name}.key`]);
 const shared = [
   ...pairs('ca', 'front-proxy-ca', 'apiserver', 'apiserver-kubelet-client', 'front-proxy-client'),
@@ -21,62 +21,64 @@ const shared = [
   'sa.pub',
 ];
 
-describe('the certificates that kubeadm finds on a master', () => {
-  test('have all the names that it expects, in both topologies', () => {
+describe('the certificates installed on a master for kubeadm', () => {
+  test('have the file names that kubeadm expects, with external and stacked etcd', () => {
     expect(
-      filesOf()
+      planFiles()
         .map((f) => f.path)
         .sort(),
-    ).toEqual(named(...shared));
+    ).toEqual(inPkiDirectory(...shared));
     const stacked = pairs('etcd/ca', 'etcd/server', 'etcd/peer', 'etcd/healthcheck-client', 'apiserver-etcd-client');
     expect(
-      filesOf({ topology: 'stacked' })
+      planFiles({ topology: 'stacked' })
         .map((f) => f.path)
         .sort(),
-    ).toEqual(named(...shared, ...stacked));
+    ).toEqual(inPkiDirectory(...shared, ...stacked));
   });
 
-  test('stay unchanged after the cluster was created, except for the CAs, which are compared', () => {
-    const staying = filesOf({ known: { scope: { kind: 'create', founded: true, serving: new Set() } } })
+  test('are not overwritten after bootstrap, except for the CAs, which are still reconciled', () => {
+    const preserved = planFiles({ known: { scope: { kind: 'create', founded: true, serving: new Set() } } })
       .filter((file) => file.unlessPresent)
       .map((file) => file.path);
-    expect(staying.sort()).toEqual(named(...pairs('apiserver', 'apiserver-kubelet-client', 'front-proxy-client')));
+    expect(preserved.sort()).toEqual(inPkiDirectory(...pairs('apiserver', 'apiserver-kubelet-client', 'front-proxy-client')));
   });
 
-  test('follow the spec before that: a corrected address is in them', () => {
-    expect(filesOf().filter((file) => file.unlessPresent)).toEqual([]);
+  test('are overwritten before bootstrap, so that a corrected address takes effect', () => {
+    expect(planFiles().filter((file) => file.unlessPresent)).toEqual([]);
   });
 
   test('have keys that only root can read', () => {
-    for (const { path, mode } of filesOf({ topology: 'stacked' }))
+    for (const { path, mode } of planFiles({ topology: 'stacked' }))
       expect([path, mode]).toEqual([path, path.endsWith('.key') ? 0o600 : 0o644]);
   });
 
   test("include the self-signed CA certificate if the company's CA signed the cluster's", () => {
     const certificate = '-----BEGIN CERTIFICATE-----\nTUlJ\n-----END CERTIFICATE-----\n';
     const spec = { certificates: { ...specOf().certificates, parent: { certificate, secret: 'company-ca' } } };
-    expect(filesOf({ spec }).map((f) => f.path)).toContain(`${pki}/ca-self-signed.crt`);
+    expect(planFiles({ spec }).map((f) => f.path)).toContain(`${pki}/ca-self-signed.crt`);
   });
 });
 
 describe('the files of an external etcd member', () => {
-  const of = (files: 'standard' | 'classic') => {
+  const planMemberFiles = (files: 'standard' | 'classic') => {
     const site = siteWith({ spec: { etcd: { ...specOf().etcd, files } } });
     return { site, paths: etcdMemberPki(site, site.first).map((file) => file.path) };
   };
 
-  test("have kubeadm's names or the classic ones", () => {
-    expect(of('standard').paths).toEqual(['ca.crt', ...pairs('server', 'peer', 'client')].map((name) => `/etc/etcd/pki/${name}`));
-    expect(of('classic').paths).toEqual(
+  test("use kubeadm's file names, or the classic .pem names if the spec selects them", () => {
+    expect(planMemberFiles('standard').paths).toEqual(
+      ['ca.crt', ...pairs('server', 'peer', 'client')].map((name) => `/etc/etcd/pki/${name}`),
+    );
+    expect(planMemberFiles('classic').paths).toEqual(
       ['ca.pem', ...['server', 'peer', 'client'].flatMap((name) => [`${name}.pem`, `${name}-key.pem`])].map(
         (name) => `${pki}/etcd/${name}`,
       ),
     );
   });
 
-  test('are separate from those for kubeadm, and are where etcdctl looks', () => {
+  test('do not collide with the kubeadm files, and include the files that etcdctl uses', () => {
     for (const files of ['standard', 'classic'] as const) {
-      const { site, paths } = of(files);
+      const { site, paths } = planMemberFiles(files);
       expect(certificates(site)[0]?.resources.filter((r) => r.kind === 'file' && paths.includes(r.path))).toEqual([]);
       expect(paths).toEqual(expect.arrayContaining(Object.values(etcdClientPkiOf(site.spec, layout))));
       expect(paths).toContain(etcdFiles(site.spec).ca);

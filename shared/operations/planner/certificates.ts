@@ -10,35 +10,37 @@ import { stepId } from '../../plan/step-draft.ts';
 import type { StepDraft } from './step.ts';
 
 /** A certificate and its key at the given paths. */
-const files = (at: { readonly certificate: string; readonly key: string }, names: PairNames): FileResource[] => [
-  { kind: 'file', path: at.certificate, mode: 0o644, content: [certificate(names.certificate)] },
-  { kind: 'file', path: at.key, mode: 0o600, content: [secret(names.key)] },
+const keyPairFiles = (paths: { readonly certificate: string; readonly key: string }, names: PairNames): FileResource[] => [
+  { kind: 'file', path: paths.certificate, mode: 0o644, content: [certificate(names.certificate)] },
+  { kind: 'file', path: paths.key, mode: 0o600, content: [secret(names.key)] },
 ];
 
 /** A certificate beside its key, with the file names of kubeadm and etcd. */
 export const pair = (directory: string, name: string, names: PairNames, ending = 'crt'): FileResource[] =>
-  files({ certificate: `${directory}/${name}.${ending}`, key: `${directory}/${name}.key` }, names);
+  keyPairFiles({ certificate: `${directory}/${name}.${ending}`, key: `${directory}/${name}.key` }, names);
 
 /**
- * Whether the cluster was created. From then on an apply does not change leaf certificates, because they are renewed one master at
- * a time. Before that they follow the spec.
+ * Whether the cluster is bootstrapped. From then on an apply does not change leaf certificates, because they are renewed one
+ * master at a time. Before that they are reconciled with the spec.
  */
 export const isBootstrapped = ({ scope }: Pick<Site, 'scope'>): boolean => scope.kind !== 'create' || scope.founded;
 
 /**
- * Whether the certificates on a node stay as they are. Those that a failed join has left do not: the node's names may have been corrected, and
- * kubeadm refuses certificates without the names of all masters.
+ * Whether a node's existing leaf certificates are preserved. Those left by a failed join are replaced: the node's names may have
+ * been corrected, and kubeadm rejects certificates without the names of all masters.
  */
 export const keepsLeaves = (site: Site, node: SiteNode): boolean => isBootstrapped(site) && !isJoining(site, node);
 
-/** The leaf certificates of a master that kubeadm would otherwise make; it uses existing files. */
-const leaves = (site: Site, node: SiteNode): FileResource[] =>
+/** The leaf certificates of a master. kubeadm uses existing files instead of issuing its own. */
+const leafCertificates = (site: Site, node: SiteNode): FileResource[] =>
   leavesOfMasters(site).flatMap(({ names, on }) =>
-    on.host === node.name ? files(on.lies, names).map((file) => ({ ...file, unlessPresent: keepsLeaves(site, node) })) : [],
+    on.host === node.name
+      ? keyPairFiles(on.lies, names).map((file) => ({ ...file, unlessPresent: keepsLeaves(site, node) }))
+      : [],
   );
 
-/** For pods, beside the `ca.crt` that the company's CA signed. */
-const anchor: FileResource = {
+/** The self-signed trust anchor for pods, next to the `ca.crt` that the company's CA signed. */
+const trustAnchor: FileResource = {
   kind: 'file',
   path: layout.kubernetesAnchor,
   mode: 0o644,
@@ -58,7 +60,7 @@ export const certificates = (site: Site): StepDraft[] =>
     resources: [
       { kind: 'directory', path: layout.kubernetesPki, mode: 0o755 },
       ...pair(layout.kubernetesPki, 'ca', pkiNames.kubernetesAuthority),
-      ...(site.spec.certificates.parent ? [anchor] : []),
+      ...(site.spec.certificates.parent ? [trustAnchor] : []),
       ...pair(layout.kubernetesPki, 'front-proxy-ca', pkiNames.frontProxyAuthority),
       ...pair(layout.kubernetesPki, 'sa', pkiNames.serviceAccount, 'pub'),
       ...(site.spec.etcd.topology === 'stacked'
@@ -67,7 +69,7 @@ export const certificates = (site: Site): StepDraft[] =>
             ...pair(`${layout.kubernetesPki}/etcd`, 'ca', pkiNames.etcdAuthority),
           ]
         : []),
-      ...leaves(site, node),
+      ...leafCertificates(site, node),
     ],
   }));
 
@@ -76,8 +78,8 @@ export function etcdMemberPki({ spec }: Pick<Site, 'spec'>, node: Pick<SiteNode,
   const { ca, server, peer, client } = etcdFilesOn(spec, node.layout);
   return [
     { kind: 'file', path: ca, mode: 0o644, content: [certificate(pkiNames.etcdAuthority.certificate)] },
-    ...files(server, pkiNames.etcdServer(node.name)),
-    ...files(peer, pkiNames.etcdPeer(node.name)),
-    ...files(client, pkiNames.etcdClient),
+    ...keyPairFiles(server, pkiNames.etcdServer(node.name)),
+    ...keyPairFiles(peer, pkiNames.etcdPeer(node.name)),
+    ...keyPairFiles(client, pkiNames.etcdClient),
   ];
 }

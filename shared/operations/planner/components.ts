@@ -26,29 +26,29 @@ import { kubeletSeconds } from './reconfigure/written-by-kubeadm.ts';
 import { staticPods } from './restart.ts';
 import type { StepDraft } from './step.ts';
 
-/** Looks for the file that shows whether a master can learn about others without a restart. */
-export const endpointNeeds: Needs = { paths: endpointChoices.flatMap(({ noted }) => noted ?? []) };
+/** Probes for the file that shows whether a master's endpoint can reload its peers without a restart. */
+export const endpointNeeds: Needs = { paths: endpointChoices.flatMap(({ noted: revisionFile }) => revisionFile ?? []) };
 
 /** Phase 9: the endpoint. Its steps on the first master come before init. */
 export function endpoint(site: Site): StepDraft[] {
   const { spec } = site;
   const place = placeOf(site);
   const { steps, peers } = endpointOf(spec.endpoint);
-  const { noted } = choiceOf(endpointChoices, spec.endpoint.kind);
+  const { noted: revisionFile } = choiceOf(endpointChoices, spec.endpoint.kind);
   return steps(place).map((draft): StepDraft => {
     const { node, resources } = draft;
     if (!peers) return draft;
-    const canBeTold = noted === undefined || node.facts.present.includes(noted);
-    const all = inUse(site, node, resources);
-    return { ...draft, names: { whom: 'masters', resources: canBeTold ? peers(place, node) : all, first: true } };
+    const canReload = revisionFile === undefined || node.facts.present.includes(revisionFile);
+    const restartResources = runningEndpointResources(site, node, resources);
+    return { ...draft, names: { whom: 'masters', resources: canReload ? peers(place, node) : restartResources, first: true } };
   });
 }
 
 /**
- * The endpoint's resources for a master that is in use. If they replace its pod, the new one must run before the next master has its turn:
- * otherwise nobody has the address.
+ * The endpoint's resources for a running master. If they replace its pod, the new pod must run before the next master is updated;
+ * otherwise no master would hold the VIP.
  */
-function inUse({ spec, bundle }: Site, node: SiteNode, resources: readonly Resource[]): Resource[] {
+function runningEndpointResources({ spec, bundle }: Site, node: SiteNode, resources: readonly Resource[]): Resource[] {
   const { images, pod } = choiceOf(endpointChoices, spec.endpoint.kind);
   return [
     imagesResource(
@@ -63,16 +63,16 @@ function inUse({ spec, bundle }: Site, node: SiteNode, resources: readonly Resou
   ];
 }
 
-/** Applies changed settings of the endpoint to these masters of an existing cluster, one after the other. */
+/** Applies changed endpoint settings to these masters of an existing cluster, one at a time. */
 export const changedEndpoint = (site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] =>
   endpointOf(site.spec.endpoint)
     .steps(placeOf(site))
     .filter(({ node }) => masters.includes(node))
-    .map(({ phase, node, resources }, i, all) => {
-      const before = all[i - 1];
+    .map(({ phase, node, resources }, i, drafts) => {
+      const previous = drafts[i - 1];
       return {
-        ...{ phase, node, needs: before ? [stepId(changeEndpoint, before.node)] : needs, kind: changeEndpoint },
-        resources: inUse(site, node, resources),
+        ...{ phase, node, needs: previous ? [stepId(changeEndpoint, previous.node)] : needs, kind: changeEndpoint },
+        resources: runningEndpointResources(site, node, resources),
       };
     });
 
@@ -88,8 +88,8 @@ export const addOnSteps = (site: Site): StepDraft[] => [
 ];
 
 /**
- * In a new cluster, an add-on leaves the processors and the line to the system pods. Not where applications wait for it: one of them may be
- * what those pods need.
+ * In a new cluster, add-ons wait for the system pods, so that they do not compete for CPU and bandwidth. The exception is a spec
+ * with applications: they wait for an add-on, and the system pods may need one of them.
  */
 const afterSystemPods = (site: Site, draft: StepDraft): StepDraft =>
   site.scope.kind === 'create' && applications(site).length === 0
@@ -115,9 +115,12 @@ function runtimeClasses({ runtime }: Site['spec']): Resource[] {
     : [{ kind: 'manifest', path: `${layout.manifests}/runtime-classes.yaml`, content: yaml(...objects) }];
 }
 
-/** One step for all, because each may need those before it. */
+/** Installs all applications in one step, because each may depend on the previous ones. */
 function applications({ spec, bundle, first }: Site): StepDraft[] {
-  const resources = [...runtimeClasses(spec), ...spec.applications.flatMap((one) => applicationOf(one).resources({ bundle }))];
+  const resources = [
+    ...runtimeClasses(spec),
+    ...spec.applications.flatMap((application) => applicationOf(application).resources({ bundle })),
+  ];
   const needs = [stepId(nodesReady, first), stepId(addOns.helm.step, first)];
   return resources.length === 0 ? [] : [{ phase: 'add-ons', kind: core.applications, node: first, needs, resources }];
 }

@@ -35,7 +35,7 @@ const kubeletConf = '/etc/kubernetes/kubelet.conf';
 export const diagnostics: NonNullable<CommandResource['tells']> = [
   ['journalctl', '--unit', layout.kubeletUnit, '--since', '-10min', '--lines', '200', '--no-pager', '--output', 'cat'],
   [`${layout.bin}/crictl`, '--config', `${layout.config}/crictl.yaml`, 'ps', '--all'],
-  // the end of every log of a control plane container that was written in the last ten minutes
+  // the tail of every control plane container log written in the last ten minutes
   ['find', '/var/log/pods', '-path', '*/kube-system_*', '-name', '*.log', '-mmin', '-10', '-exec', 'tail', '-n', '5', '{}', '+'],
 ];
 const kubectl = (kubeconfig: string, ...args: string[]) => [
@@ -49,16 +49,16 @@ const kubectl = (kubeconfig: string, ...args: string[]) => [
 
 /** Phase 10: `kubeadm init` on the first master, then the other masters join. */
 export function controlPlane(site: Site): StepDraft[] {
-  const leaves = leavesFor(site);
+  const leafFiles = preissuedCertificates(site);
   return [
-    init(site, leaves(site.first)),
-    ...site.masters.slice(1).map((node, i) => joinMaster(site, node, site.masters[i] ?? site.first, leaves(node))),
+    init(site, leafFiles(site.first)),
+    ...site.masters.slice(1).map((node, i) => joinMaster(site, node, site.masters[i] ?? site.first, leafFiles(node))),
   ];
 }
 
 /** Phase 12: the workers join. */
 export function workers(site: Site): StepDraft[] {
-  const leaves = leavesFor(site);
+  const leafFiles = preissuedCertificates(site);
   return site.workers.map((node) => ({
     phase: 'workers',
     kind: core.join,
@@ -67,7 +67,7 @@ export function workers(site: Site): StepDraft[] {
     risk: 'irreversible',
     resources: [
       ...configuration(site, node, kubeadmJoin),
-      ...leaves(node),
+      ...leafFiles(node),
       {
         ...joinCommand(site, node, 'join-worker'),
         done: kubectl(kubeletConf, 'get', 'node', node.hostname, '-o', 'name'),
@@ -76,8 +76,11 @@ export function workers(site: Site): StepDraft[] {
   }));
 }
 
-/** Where certificates are not valid for the usual year: those that a node's kubeadm and kubelet find, so that they make none. */
-function leavesFor(site: Site): (node: SiteNode) => Resource[] {
+/**
+ * If the validity is not the default year, pre-installs a node's leaf certificates, so that kubeadm and the kubelet do not issue
+ * their own.
+ */
+function preissuedCertificates(site: Site): (node: SiteNode) => Resource[] {
   const all = leavesInstead(site);
   return (node) => {
     const unlessPresent = keepsLeaves(site, node);
@@ -87,7 +90,7 @@ function leavesFor(site: Site): (node: SiteNode) => Resource[] {
   };
 }
 
-function init(site: Site, leaves: readonly Resource[]): StepDraft {
+function init(site: Site, leafFiles: readonly Resource[]): StepDraft {
   const { spec, first } = site;
   const argv = [
     kubeadm,
@@ -95,7 +98,7 @@ function init(site: Site, leaves: readonly Resource[]): StepDraft {
     '--config',
     layout.kubeadmConfig,
     '--skip-token-print',
-    ...ignoring([...atFirst(site, first), ...ignoredForCgroup(spec, 'init', first.facts)]),
+    ...ignorePreflightFlag([...preflightErrorsOnFirstRun(site, first), ...ignoredForCgroup(spec, 'init', first.facts)]),
   ];
   return {
     phase: 'control-plane',
@@ -110,12 +113,12 @@ function init(site: Site, leaves: readonly Resource[]): StepDraft {
     risk: 'irreversible',
     resources: [
       ...configuration(site, first, kubeadmInit),
-      ...leaves,
+      ...leafFiles,
       {
         kind: 'command',
         unit: 'kubeadm',
         argv,
-        again: [{ argv: [...argv, `--ignore-preflight-errors=${leftoversOf('init', site, first)}`] }],
+        again: [{ argv: [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry('init', site, first)}`] }],
         // init installs the add-ons last
         done: kubectl(
           layout.adminConf,
@@ -142,13 +145,14 @@ const etcdHoldsCluster = (spec: ClusterSpec): readonly string[] => [
 ];
 
 /**
- * In a new cluster with external etcd all masters join in parallel. With stacked etcd each join adds a member, and two at once could lose the
- * quorum. In a cluster that is in use each new API server reads all of etcd, and the clients would notice two that do so at once.
+ * In a new cluster with external etcd, all masters join in parallel. With stacked etcd each join adds a member, and two at once
+ * could lose the quorum. In a running cluster each new API server reads all of etcd, and clients would notice two doing so at
+ * once.
  */
-function joinMaster(site: Site, node: SiteNode, before: SiteNode, leaves: readonly Resource[]): StepDraft {
+function joinMaster(site: Site, node: SiteNode, previous: SiteNode, leafFiles: readonly Resource[]): StepDraft {
   const external = site.spec.etcd.topology === 'external';
-  const inTurns = !external || site.scope.kind === 'follow';
-  const predecessor = inTurns && before !== site.first ? stepId(core.join, before) : stepId(core.init, site.first);
+  const isSequential = !external || site.scope.kind === 'follow';
+  const predecessor = isSequential && previous !== site.first ? stepId(core.join, previous) : stepId(core.init, site.first);
   return {
     phase: 'control-plane',
     kind: core.join,
@@ -162,7 +166,7 @@ function joinMaster(site: Site, node: SiteNode, before: SiteNode, leaves: readon
     resources: [
       ...configuration(site, node, kubeadmJoin),
       ...kubeletCredential(site, node),
-      ...leaves,
+      ...leafFiles,
       ...(isJoining(site, node) ? [beforeJoining(site, node)] : []),
       {
         ...joinCommand(site, node, 'join-master'),
@@ -179,8 +183,8 @@ function joinMaster(site: Site, node: SiteNode, before: SiteNode, leaves: readon
 }
 
 /**
- * External: the member has its data by now, and is not to start without it again. Stacked: kubeadm adds the member, and fails where any other
- * is unreachable; what it would leave behind then is a learner.
+ * External etcd: the member has its data by now, and must never start without it again. Stacked etcd: kubeadm adds the member,
+ * and if another member is unreachable it fails and leaves a learner behind.
  */
 const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
   spec.etcd.topology === 'external'
@@ -191,13 +195,13 @@ const beforeJoining = ({ spec, first }: Site, node: SiteNode): Resource =>
         timeoutSeconds: 60,
       };
 
-/** kubeadm's documents, what the API server reads besides, and what this node's kubelet has of its own. */
-function configuration(site: Site, node: SiteNode, documentsOf: typeof kubeadmInit): Resource[] {
+/** The kubeadm configuration, the API server's extra files, and this node's kubelet files. */
+function configuration(site: Site, node: SiteNode, renderConfig: typeof kubeadmInit): Resource[] {
   const { spec, timeoutFactor } = site;
-  const documents = documentsOf({ ...site, spec: withKubeadmTimeouts(spec, timeoutFactor) }, node);
+  const documents = renderConfig({ ...site, spec: withKubeadmTimeouts(spec, timeoutFactor) }, node);
   return [
     ...(node.master ? hardeningFiles(site) : []),
-    ...(spec.hardening !== undefined && spec.certificates.validity.leaves === 365 ? kubeletServer(node) : []),
+    ...(spec.hardening !== undefined && spec.certificates.validity.leaves === 365 ? kubeletServingCertificate(node) : []),
     { kind: 'file', path: layout.kubeadmConfig, mode: 0o600, content: documents },
     ...(node.master
       ? [...startupProbePatches(spec, timeoutFactor), ...kubeProxyPatches(spec)].map(
@@ -209,10 +213,11 @@ function configuration(site: Site, node: SiteNode, documentsOf: typeof kubeadmIn
 }
 
 /**
- * The kubelet serves with these where it finds them; otherwise it signs a certificate itself, which nobody can check. They are made for the
- * name and the address that the node is recorded with, whatever it says of itself. For another validity, they are among `leavesFor`.
+ * The kubelet's serving certificate. Without it the kubelet self-signs one, which clients cannot verify. It is issued for the
+ * node's recorded name and address, not for what the node reports. With a custom validity, `preissuedCertificates` installs it
+ * instead.
  */
-function kubeletServer({ name }: SiteNode): Resource[] {
+function kubeletServingCertificate({ name }: SiteNode): Resource[] {
   const names = pkiNames.kubeletServer(name);
   const files = [
     { path: `${layout.kubeletPki}/kubelet.crt`, mode: 0o644, content: [certificate(names.certificate)] },
@@ -224,12 +229,13 @@ function kubeletServer({ name }: SiteNode): Resource[] {
   ];
 }
 
-const leftoversOf = (attempt: Attempt, site: Site, node: SiteNode): string => ignoredOnRetry(attempt, site, node).join(',');
+const preflightErrorsOnRetry = (attempt: Attempt, site: Site, node: SiteNode): string =>
+  ignoredOnRetry(attempt, site, node).join(',');
 
 /**
- * The kubelet of a joining master talks to its own API server (kubeadm's ControlPlaneKubeletLocalMode), which it has to start
- * itself first. Requesting a certificate from it fails until then, with longer and longer pauses. With a certificate that was
- * made here there is nothing to request. The files then belong to the kubelet, which renews its certificate itself.
+ * The kubelet of a joining master talks to its local API server (kubeadm's ControlPlaneKubeletLocalMode), which it has to start
+ * first. Until then its certificate requests fail, with growing back-off. A pre-issued client certificate avoids the request. The
+ * kubelet then owns the files and rotates the certificate itself.
  */
 function kubeletCredential(site: Site, node: SiteNode): Resource[] {
   const { spec } = site;
@@ -246,7 +252,7 @@ function kubeletCredential(site: Site, node: SiteNode): Resource[] {
       to: `${directory}/kubelet-client-first.pem`,
       unlessPresent,
     },
-    // what an earlier Barque left of a failed join may name another server
+    // a file left by a failed join of an earlier Barque version may point to another server
     { kind: 'file', path: kubeletConf, mode: 0o600, content: kubeletKubeconfig(spec, node, directory) },
   ];
 }
@@ -254,13 +260,13 @@ function kubeletCredential(site: Site, node: SiteNode): Resource[] {
 function joinCommand(site: Site, node: SiteNode, kind: Attempt): Omit<CommandResource, 'done'> {
   const argv = [
     ...[kubeadm, 'join', '--config', layout.kubeadmConfig],
-    ...ignoring([
-      // kubeletCredential has put it there
-      ...(kind === 'join-master' ? ['FileAvailable--etc-kubernetes-kubelet.conf', ...atFirst(site, node)] : []),
+    ...ignorePreflightFlag([
+      // kubeletCredential has written this file
+      ...(kind === 'join-master' ? ['FileAvailable--etc-kubernetes-kubelet.conf', ...preflightErrorsOnFirstRun(site, node)] : []),
       ...ignoredForCgroup(site.spec, 'join', node.facts),
     ]),
   ];
-  const again = [...argv, `--ignore-preflight-errors=${leftoversOf(kind, site, node)}`];
+  const retryArgv = [...argv, `--ignore-preflight-errors=${preflightErrorsOnRetry(kind, site, node)}`];
   return {
     kind: 'command',
     unit: 'kubeadm',
@@ -268,33 +274,34 @@ function joinCommand(site: Site, node: SiteNode, kind: Attempt): Omit<CommandRes
     again: [
       // kubeadm refuses to join a node that is already Ready (join/kubelet.go), so the steps after the kubelet's start are done
       // here
-      { when: isReady(node), argv: [...again, `--skip-phases=${kubeletPhases(site.spec)}`] },
-      { argv: again },
+      { when: isReady(node), argv: [...retryArgv, `--skip-phases=${kubeletPhases(site.spec)}`] },
+      { argv: retryArgv },
     ],
     inputs: [{ kind: 'file', path: layout.joinCredential, mode: 0o600, content: [secret(pkiNames.join(node.name).kubeconfig)] }],
     tells: diagnostics,
-    // A load balancer may lead to an API server that has just started: it refuses everything until it has read the roles
+    // A load balancer may route to an API server that has just started, which denies everything until it has loaded the RBAC
+    // roles
     passing: { text: 'is forbidden: User', times: 3, pauseSeconds: 5 },
     timeoutSeconds: 600,
     undo: 'irreversible',
   };
 }
 
-/** kubeadm refuses a phase that it does not know. */
+/** kubeadm rejects unknown phases. */
 const kubeletPhases = (spec: ClusterSpec): string =>
   minor(spec) >= 31 ? 'kubelet-start,kubelet-wait-bootstrap' : 'kubelet-start';
 
-const ignoring = (errors: readonly string[]): string[] =>
+const ignorePreflightFlag = (errors: readonly string[]): string[] =>
   errors.length === 0 ? [] : [`--ignore-preflight-errors=${errors.join(',')}`];
 
-const atFirst = ({ spec }: Site, node: SiteNode): string[] =>
+const preflightErrorsOnFirstRun = ({ spec }: Site, node: SiteNode): string[] =>
   ignoredAtFirst(
     spec,
     node,
     node.facts.mounts.map(({ path }) => path),
   );
 
-/** Whether the node is Ready, asked with the credentials that an earlier attempt left for its kubelet. */
+/** Checks whether the node is Ready, using the kubelet credentials from an earlier attempt. */
 const isReady = (node: SiteNode): readonly string[] => [
   `${layout.bin}/kubectl`,
   ...['--kubeconfig', kubeletConf, '--request-timeout=5s'],

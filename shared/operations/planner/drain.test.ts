@@ -16,10 +16,15 @@ import { nodeImagesQuery } from '../../cluster/node-images.ts';
 import { barqueLayout } from '../../model/layout.ts';
 
 const m1 = { name: 'm1', layout: barqueLayout };
-const listed = (...items: object[]): HostQueryResult => ({ status: 0, output: JSON.stringify({ items }) });
+const listResult = (...items: object[]): HostQueryResult => ({ status: 0, output: JSON.stringify({ items }) });
 const now = Date.parse('2026-03-01T12:00:00Z');
 
-function costsWith({ volumes = listed(), budgets = listed(), pods = listed(), images = { status: 0, output: '' } }) {
+function checkDrainWith({
+  volumes = listResult(),
+  budgets = listResult(),
+  pods = listResult(),
+  images = { status: 0, output: '' },
+}) {
   const results = [
     [volumesQuery(barqueLayout), volumes],
     [budgetsQuery(barqueLayout), budgets],
@@ -34,7 +39,7 @@ function costsWith({ volumes = listed(), budgets = listed(), pods = listed(), im
   );
 }
 
-describe('the forecast of a drain', () => {
+describe('the drain preflight check', () => {
   const pod = (metadata: object = {}, spec: object = {}, status: object = {}) => ({
     metadata: {
       namespace: 'mail',
@@ -52,7 +57,7 @@ describe('the forecast of a drain', () => {
     status,
   });
   const unready = pod({}, {}, { conditions: [{ type: 'Ready', status: 'False' }] });
-  const [open, closed] = [{ disruptionsAllowed: 1 }, { disruptionsAllowed: 0 }];
+  const [allowing, blocking] = [{ disruptionsAllowed: 1 }, { disruptionsAllowed: 0 }];
 
   test.each<[string, object, object[], string[]]>([
     [
@@ -68,26 +73,36 @@ describe('the forecast of a drain', () => {
       ['leave.bare-pods mail/queue-1'],
     ],
     ['a mirror pod', pod({ ownerReferences: [], annotations: { 'kubernetes.io/config.mirror': 'x' } }), [], []],
-    ['two budgets', pod(), [budget('a', open), budget('b', open)], ['leave.several-budgets mail/queue-1 (a, b)']],
-    ['two budgets and a Pending pod', pod({}, {}, { phase: 'Pending' }), [budget('a', closed), budget('b', open)], []],
-    ['an unhealthy pod under a disrupted budget', unready, [budget('a', closed)], ['leave.budget mail/a']],
-    ['an unhealthy pod under AlwaysAllow', unready, [budget('a', closed, { unhealthyPodEvictionPolicy: 'AlwaysAllow' })], []],
     [
-      'an unhealthy pod beside enough healthy ones',
+      'a pod with two disruption budgets',
+      pod(),
+      [budget('a', allowing), budget('b', allowing)],
+      ['leave.several-budgets mail/queue-1 (a, b)'],
+    ],
+    [
+      'a Pending pod with two disruption budgets',
+      pod({}, {}, { phase: 'Pending' }),
+      [budget('a', blocking), budget('b', allowing)],
+      [],
+    ],
+    ['an unhealthy pod under a disrupted budget', unready, [budget('a', blocking)], ['leave.budget mail/a']],
+    ['an unhealthy pod under AlwaysAllow', unready, [budget('a', blocking, { unhealthyPodEvictionPolicy: 'AlwaysAllow' })], []],
+    [
+      'an unhealthy pod whose budget has enough healthy pods',
       unready,
-      [budget('a', { ...closed, currentHealthy: 2, desiredHealthy: 2 })],
+      [budget('a', { ...blocking, currentHealthy: 2, desiredHealthy: 2 })],
       [],
     ],
     ['a long grace period', pod({}, { terminationGracePeriodSeconds: 900 }), [], ['leave.long-grace mail/queue-1 (900 s)']],
     [
-      'a finalizer that holds',
+      'a pod stuck on a finalizer',
       pod({ deletionTimestamp: '2026-03-01T11:00:00Z', finalizers: ['a.io/b'] }),
       [],
       ['leave.stuck-pods mail/queue-1 (a.io/b)'],
     ],
     ['a pod within its grace period', pod({ deletionTimestamp: '2026-03-01T12:00:20Z', finalizers: ['a.io/b'] }), [], []],
-  ])('with %s', (_, one, budgets, expected) => {
-    const { refused, warnings } = costsWith({ budgets: listed(...budgets), pods: listed(one) });
+  ])('reports the expected problems for %s', (_, one, budgets, expected) => {
+    const { refused, warnings } = checkDrainWith({ budgets: listResult(...budgets), pods: listResult(one) });
     expect([...refused, ...warnings].map(({ code, params }) => `${code} ${String(params['pods'] ?? params['budgets'])}`)).toEqual(
       expected,
     );
@@ -97,7 +112,7 @@ describe('the forecast of a drain', () => {
   const node = (name: string, images: string[], taints = '') =>
     `${name}\t${taints}\t${images.map(() => 1).join(' ')}\t${images.join(' ')}\n`;
   const running = (spec: object = {}) => pod({}, { containers: [{ image: 'app:1' }], ...spec });
-  const others = Array.from({ length: 50 }, (_, at) => `site.example/other:${at}`);
+  const others = Array.from({ length: 50 }, (_, index) => `site.example/other:${index}`);
   const bound = { volumes: [{ persistentVolumeClaim: { claimName: 'data' } }] };
 
   test.each<[string, object, string[], string[]]>([
@@ -105,8 +120,8 @@ describe('the forecast of a drain', () => {
     ['only a cordoned node has', running(), [node('w2', ['pause']), node('w3', [app], 'NoSchedule')], [app]],
     ['an init container needs', pod({}, { initContainers: [{ image: app }] }), [node('w2', ['pause'])], [app]],
     ['another worker has', running(), [node('w2', ['pause']), node('w3', [app])], []],
-    ['a node with more images than it reports may have', running(), [node('w2', others)], []],
-    ['a pod needs that has no other node to go to', running(), [node('m1', ['pause'], 'NoSchedule')], []],
+    ['may be on a node with a truncated image list', running(), [node('w2', others)], []],
+    ['a pod needs when no other node is schedulable', running(), [node('m1', ['pause'], 'NoSchedule')], []],
     ['a pod with a local volume needs', running(bound), [node('w2', ['pause'])], []],
     [
       'a DaemonSet needs',
@@ -114,10 +129,10 @@ describe('the forecast of a drain', () => {
       [node('w2', ['pause'])],
       [],
     ],
-  ])('with an image that %s', (_, one, nodes, expected) => {
+  ])('warns only if an evicted pod could lose its image: an image that %s', (_, one, nodes, expected) => {
     const volume = { spec: { claimRef: { namespace: 'mail', name: 'data' }, nodeAffinity: ['w1'] } };
     const images = { status: 0, output: [node('w1', [app]), ...nodes].join('') };
-    const { warnings } = costsWith({ volumes: listed(volume), pods: listed(one), images });
+    const { warnings } = checkDrainWith({ volumes: listResult(volume), pods: listResult(one), images });
     expect(warnings.flatMap(({ code, params }) => (code === 'leave.local-images' ? params['images'] : []))).toEqual(expected);
   });
 });
@@ -125,28 +140,28 @@ describe('the forecast of a drain', () => {
 const cluster = foundWith(specOf({ workers: 3 }));
 const [w1 = '', w2 = ''] = cluster.workers.map(({ hostname }) => hostname);
 
-/** Plans with empty lists as answers, but for these. */
-function planned<R>(planner: Planner<R>, request: R, ...given: (readonly [HostQuery, string])[]) {
+/** Plans an operation. Queries without a stubbed answer return an empty list. */
+function planWithAnswers<R>(planner: Planner<R>, request: R, ...stubs: (readonly [HostQuery, string])[]) {
   const intent = planWith(planner, cluster, request, ({ argv }) => {
-    const [, output] = given.find(([query]) => query.argv.join() === argv.join()) ?? [];
-    return output === undefined ? { ...listed(), status: argv[0] === 'test' ? 1 : 0 } : { status: 0, output };
+    const [, output] = stubs.find(([query]) => query.argv.join() === argv.join()) ?? [];
+    return output === undefined ? { ...listResult(), status: argv[0] === 'test' ? 1 : 0 } : { status: 0, output };
   });
   const { steps } = planOf(cluster, intent.steps);
   return { ...intent, steps, needsOf: (id: string) => steps.find((step) => step.id === id)?.needs };
 }
-const rebooting = { operation: 'reboot', ordered: '20260301-120000' } as const;
+const rebootRequest = { operation: 'reboot', ordered: '20260301-120000' } as const;
 
-test('no node is drained before the workloads of the one before it are available', () => {
+test('a node is drained only after the workloads of the previous node are available', () => {
   const nodes = ['w1', 'w2'];
-  expect(planned(reboot, rebooting).needsOf('drain/w2')).toEqual(['await-workloads/w1']);
-  expect(planned(maintenance, { operation: 'node-maintenance', action: 'drain', nodes }).needsOf('drain/w2')).toEqual([
+  expect(planWithAnswers(reboot, rebootRequest).needsOf('drain/w2')).toEqual(['await-workloads/w1']);
+  expect(planWithAnswers(maintenance, { operation: 'node-maintenance', action: 'drain', nodes }).needsOf('drain/w2')).toEqual([
     'await-shared-workloads/w1',
   ]);
-  expect(planned(leave, { operation: 'leave', nodes }).needsOf('drain/w2')).toEqual(['await-shared-workloads/w1']);
+  expect(planWithAnswers(leave, { operation: 'leave', nodes }).needsOf('drain/w2')).toEqual(['await-shared-workloads/w1']);
 });
 
-test('a cordoned node is named, unless an interrupted turn has cordoned it', () => {
-  const { warnings } = planned(reboot, rebooting, [cordonsQuery(m1), 'a /\nb true/\nc true/true\n']);
+test('warns about a cordoned node, unless an interrupted rolling update cordoned it', () => {
+  const { warnings } = planWithAnswers(reboot, rebootRequest, [cordonsQuery(m1), 'a /\nb true/\nc true/true\n']);
   expect(warnings).toMatchObject([{ code: 'node.stays-cordoned', params: { nodes: ['b'] } }]);
 });
 
@@ -155,11 +170,11 @@ describe('a pod that is not Ready before the run', () => {
     `${['kube-system', name, w1, 'Running', 'False', '', 'Always', kind, owner, hash, '', 'CrashLoopBackOff'].join('\t')}\n`;
   const output = line('audit-5d9c-aaaaa', 'ReplicaSet', 'audit-5d9c', '5d9c') + line('logs-bbbbb', 'DaemonSet', 'logs');
 
-  test('is named, and neither it nor its successor is waited for; other pods are', () => {
-    const { warnings, steps } = planned(reboot, rebooting, [unreadyPodsQuery(m1), output]);
+  test('causes a warning, and health checks ignore it and its replacement but not other pods', () => {
+    const { warnings, steps } = planWithAnswers(reboot, rebootRequest, [unreadyPodsQuery(m1), output]);
     const pods = ['kube-system/audit-5d9c-aaaaa (CrashLoopBackOff)', 'kube-system/logs-bbbbb (CrashLoopBackOff)'];
     expect(warnings).toMatchObject([{ code: 'cluster.unready-pods', params: { pods } }]);
-    const later = [
+    const podsAfterDrain = [
       `audit-5d9c-ccccc Running False ${w2}`,
       `audit-5d9c-ddddd Running False ${w2}`,
       `logs-eeeee Running False ${w2}`,
@@ -168,23 +183,23 @@ describe('a pod that is not Ready before the run', () => {
     const waitedFor = steps
       .flatMap(({ resources }) => resources)
       .flatMap((one) => (one.kind === 'proof' && one.proof.name === 'system-pods-ready' ? [one.proof.except] : []))
-      .map((except) => podsNotReady(later, [], undefined, except).join());
+      .map((except) => podsNotReady(podsAfterDrain, [], undefined, except).join());
     expect(new Set(waitedFor)).toEqual(new Set(['audit-5d9c-ddddd,logs-eeeee']));
   });
 
-  test('is waited for after an interruption, if it is of the control plane or the network', () => {
-    const own = {
+  test('is not ignored in a resumed run if it belongs to the control plane or the pod network', () => {
+    const answer = {
       status: 0,
       output: line(`kube-scheduler-${w1}`, 'Node', w1) + line('kube-proxy-aaaaa', 'DaemonSet', 'kube-proxy'),
     };
-    expect(unreadyPods(cluster, () => own, false).warnings).toMatchObject([{ params: { count: 2 } }]);
-    expect(unreadyPods(cluster, () => own, true).warnings).toEqual([]);
+    expect(unreadyPods(cluster, () => answer, false).warnings).toMatchObject([{ params: { count: 2 } }]);
+    expect(unreadyPods(cluster, () => answer, true).warnings).toEqual([]);
   });
 });
 
-test('a reboot begins with the node that an interrupted turn has left cordoned', () => {
+test('a reboot starts with the node that an interrupted rolling update left cordoned', () => {
   const request = { operation: 'reboot', ordered: '20260301-120000' } as const;
-  const { steps } = planned(reboot, request, [cordonsQuery(cluster.first), `${w1} /\n${w2} true/true\n`]);
+  const { steps } = planWithAnswers(reboot, request, [cordonsQuery(cluster.first), `${w1} /\n${w2} true/true\n`]);
   const drained = steps.flatMap(({ resources }) => resources).flatMap((one) => (one.kind === 'drained' ? [one.node] : []));
   expect(drained.slice(0, 2)).toEqual([w2, w1]);
 });

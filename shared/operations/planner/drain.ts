@@ -29,7 +29,7 @@ type DrainedNode = Pick<NamedNode, 'name' | 'hostname'>;
 /** The master that runs kubectl. */
 export type Master = Pick<NamedNode, 'name' | 'layout'>;
 
-/** How long the pods of one node may take to leave, in seconds. */
+/** The timeout for draining one node, in seconds. */
 export const drainSeconds = 600;
 
 export type Drain = Pick<DrainedResource, 'losesPods' | 'timeoutSeconds'>;
@@ -41,7 +41,7 @@ export const drainOf = (
 ): Drain | undefined =>
   skipDrain || record.nodes.length === 1 ? undefined : { losesPods: losePods, timeoutSeconds: drainSeconds };
 
-/** The input of `drainCosts`, from a master. */
+/** The queries that `drainCosts` needs, run on a master. */
 export const drainQueries = ({ name: host, layout }: Master, nodes: readonly DrainedNode[]): HostQuery[] =>
   [
     volumesQuery(layout),
@@ -56,7 +56,7 @@ export const drainQueries = ({ name: host, layout }: Master, nodes: readonly Dra
 export interface DrainOptions {
   /** Whether pods without a controller may be lost. */
   readonly losePods?: boolean | undefined;
-  /** Whether the hosts are lost, and their pods with them. */
+  /** Whether the hosts are permanently down, along with their pods. */
   readonly isOff?: boolean;
   /** How long each drain waits, in seconds. */
   readonly seconds?: number;
@@ -64,7 +64,10 @@ export interface DrainOptions {
   readonly now?: number;
 }
 
-/** What draining these nodes would lose or wait for. A query that failed is no proof that it loses nothing. */
+/**
+ * Reports what draining these nodes would lose or be blocked by. A failed query blocks the drain, because it does not show that
+ * nothing is lost.
+ */
 export function drainCosts(
   { name: master, layout }: Master,
   nodes: readonly DrainedNode[],
@@ -74,49 +77,49 @@ export function drainCosts(
   const answer = (argv: readonly string[]): HostQueryResult => answerTo({ host: master, argv });
   const [volumes, budgets] = [answer(volumesQuery(layout)), answer(budgetsQuery(layout))];
   const nodeImages = nodeImagesIn(answer(nodeImagesQuery(layout)).output);
-  const costs = nodes.flatMap(({ name: host, hostname }): Problem[] => {
+  const problems = nodes.flatMap(({ name: host, hostname }): Problem[] => {
     const pods = answer(podsQuery(layout, hostname)).output;
     const claims = claimsBoundTo(hostname, volumes.output);
     const eviction = isOff ? undefined : evictionOf(pods, budgets.output);
-    const { bare = [], scratch = [], budgets: holding = [], overlapping = [] } = eviction ?? {};
+    const { bare: barePods = [], scratch: emptyDirPods = [], budgets: blockingBudgets = [], overlapping = [] } = eviction ?? {};
     const [stuck, slow] = eviction ? [stuckPods(eviction, now), slowPods(eviction, seconds)] : [[], []];
     const evicted = eviction?.leaving.map(({ name }) => name) ?? [];
     const images = imagesOnlyOn(hostname, nodeImages, pods, { evicted, localClaims: claims });
     return [
-      ...(bare.length > 0 && !losePods ? [problem('leave.bare-pods', { pods: bare }, { host })] : []),
-      ...(holding.length > 0 ? [problem('leave.budget', { budgets: holding }, { host })] : []),
+      ...(barePods.length > 0 && !losePods ? [problem('leave.bare-pods', { pods: barePods }, { host })] : []),
+      ...(blockingBudgets.length > 0 ? [problem('leave.budget', { budgets: blockingBudgets }, { host })] : []),
       ...(overlapping.length > 0 ? [problem('leave.several-budgets', { pods: overlapping }, { host })] : []),
       ...(stuck.length > 0 ? [problem('leave.stuck-pods', { pods: stuck }, { host })] : []),
       ...(slow.length > 0 ? [problem('leave.long-grace', { pods: slow, seconds }, { host })] : []),
-      ...(scratch.length > 0 ? [problem('leave.scratch', { pods: scratch }, { host })] : []),
+      ...(emptyDirPods.length > 0 ? [problem('leave.scratch', { pods: emptyDirPods }, { host })] : []),
       ...(claims.length > 0 ? [problem('leave.local-volumes', { claims }, { host })] : []),
       ...(images.length > 0 ? [problem('leave.local-images', { images }, { host })] : []),
     ];
   });
-  const ofPods = [
+  const podAnswers = [
     ['poddisruptionbudgets', budgets] as const,
     ...nodes.map(({ hostname }) => ['pods', answer(podsQuery(layout, hostname))] as const),
   ];
   return {
     refused: [
-      ...unanswered([['persistentvolumes', volumes], ...(isOff ? [] : ofPods)]),
-      ...costs.filter(({ code }) => code === 'leave.bare-pods'),
+      ...failedQueryProblems([['persistentvolumes', volumes], ...(isOff ? [] : podAnswers)]),
+      ...problems.filter(({ code }) => code === 'leave.bare-pods'),
     ],
-    warnings: costs.filter(({ code }) => code !== 'leave.bare-pods'),
+    warnings: problems.filter(({ code }) => code !== 'leave.bare-pods'),
   };
 }
 
-/** The Nodes that Kubernetes has, as the first API server that answers lists them. */
+/** The Node objects, as listed by the first API server that responds. */
 export const kubeNodesOf = ({ observed }: Pick<FoundCluster, 'observed'>): readonly KubeNode[] =>
   observed.hosts.flatMap(({ api }) => (api?.kind === 'answers' ? [api.nodes] : []))[0] ?? [];
 
-/** A pod is gone only when its kubelet confirms that. */
+/** Reports NotReady nodes: an evicted pod is deleted only when its kubelet confirms the termination. */
 export const notReadyNodes = (cluster: Pick<FoundCluster, 'observed'>, nodes: readonly DrainedNode[]): Problem[] => {
   const notReady = new Set(kubeNodesOf(cluster).flatMap(({ name, ready }) => (ready ? [] : [name])));
   return nodes.filter(({ hostname }) => notReady.has(hostname)).map(({ name: host }) => problem('leave.not-ready', {}, { host }));
 };
 
-/** Prints the nodes that are cordoned, each with the value of the label of a turn. */
+/** Lists each node with its `unschedulable` flag and its rolling update cordon label. */
 export const cordonsQuery = ({ name: host, layout }: Master): HostQuery => ({
   host,
   argv: [
@@ -125,20 +128,20 @@ export const cordonsQuery = ({ name: host, layout }: Master): HostQuery => ({
   ],
 });
 
-/** The nodes that a rolling update finds cordoned and leaves so. @param answer to `cordonsQuery` */
+/** Warns about nodes that are already cordoned and will stay cordoned. @param answer to `cordonsQuery` */
 export function cordonedNodes(answer: HostQueryResult): Problem[] {
   const nodes = [...answer.output.matchAll(/^([a-z0-9.-]{1,253}) true\/$/gm)].map(([, name = '']) => name);
   return nodes.length === 0 ? [] : [problem('node.stays-cordoned', { nodes })];
 }
 
 /**
- * A node that an interrupted turn has left cordoned comes first: its workloads lack a replica until it is back.
+ * Moves nodes that an interrupted rolling update left cordoned to the front: their workloads are a replica short until then.
  * @param answer to `cordonsQuery`
  */
-export function unfinishedFirst<T>(turns: readonly T[], nodeOf: (turn: T) => DrainedNode, answer: HostQueryResult): T[] {
+export function unfinishedFirst<T>(updates: readonly T[], nodeOf: (update: T) => DrainedNode, answer: HostQueryResult): T[] {
   const unfinished = new Set(answer.output.split('\n').flatMap((line) => /^(\S+) true\/true$/.exec(line)?.[1] ?? []));
-  const isUnfinished = (turn: T): number => Number(unfinished.has(nodeOf(turn).hostname));
-  return turns.toSorted((a, b) => isUnfinished(b) - isUnfinished(a));
+  const isUnfinished = (update: T): number => Number(unfinished.has(nodeOf(update).hostname));
+  return updates.toSorted((a, b) => isUnfinished(b) - isUnfinished(a));
 }
 
 /** Waits until the workloads that were evicted from a node are as available as before. @param sharedWith only those with pods on these nodes */
@@ -148,7 +151,7 @@ export const workloadsAvailable = ({ hostname }: DrainedNode, sharedWith?: reado
   timeoutSeconds: drainSeconds,
 });
 
-/** Removes what a drain has noted for `workloadsAvailable`. */
+/** Removes the annotation that a drain wrote for `workloadsAvailable`. */
 export const workloadsForgotten = (layout: HostLayout, { name, hostname }: DrainedNode): CommandResource => ({
   kind: 'command',
   unit: `forget-evicted-${name}`,
@@ -160,35 +163,40 @@ export const workloadsForgotten = (layout: HostLayout, { name, hostname }: Drain
 });
 
 /**
- * The steps that drain nodes which stay cordoned, one after the other. Pods that are bound to one cannot come back, so the next
- * waits only for the workloads that it would take another replica from.
+ * Plans sequential drains of nodes that stay cordoned. Pods bound to such a node cannot come back, so the next drain waits only
+ * for the workloads that it would take another replica from.
  * @returns the steps of each node; the node is empty after the last of them
  */
 export function drainsInTurn(
-  on: Pick<StepDraft, 'phase' | 'node'>,
+  placement: Pick<StepDraft, 'phase' | 'node'>,
   nodes: readonly DrainedNode[],
   drain: Drain,
   needs: readonly StepId[],
 ): StepDraft[][] {
   const hostnames = nodes.map(({ hostname }) => hostname);
-  return nodes.map((of, at) => {
-    const [previous, hasNext] = [nodes[at - 1], at < nodes.length - 1];
-    const draining: StepDraft = {
-      ...{ ...on, of, kind: kinds.drain, needs: previous ? [stepId(kinds.awaitSharedWorkloads, previous)] : needs },
-      resources: [{ kind: 'drained', node: of.hostname, isOff: false, notesWorkloads: hasNext, ...drain }],
+  return nodes.map((target, index) => {
+    const [previous, hasNext] = [nodes[index - 1], index < nodes.length - 1];
+    const drainStep: StepDraft = {
+      ...{
+        ...placement,
+        of: target,
+        kind: kinds.drain,
+        needs: previous ? [stepId(kinds.awaitSharedWorkloads, previous)] : needs,
+      },
+      resources: [{ kind: 'drained', node: target.hostname, isOff: false, notesWorkloads: hasNext, ...drain }],
     };
-    const waiting: StepDraft = {
-      ...{ ...on, of, kind: kinds.awaitSharedWorkloads, needs: [stepId(kinds.drain, of)] },
-      resources: [workloadsAvailable(of, hostnames), workloadsForgotten(on.node.layout, of)],
+    const waitStep: StepDraft = {
+      ...{ ...placement, of: target, kind: kinds.awaitSharedWorkloads, needs: [stepId(kinds.drain, target)] },
+      resources: [workloadsAvailable(target, hostnames), workloadsForgotten(placement.node.layout, target)],
     };
-    return hasNext ? [draining, waiting] : [draining];
+    return hasNext ? [drainStep, waitStep] : [drainStep];
   });
 }
 
-type Answered = readonly [kind: Parameters<typeof isListOf>[0], answer: HostQueryResult];
+type ListAnswer = readonly [kind: Parameters<typeof isListOf>[0], answer: HostQueryResult];
 
-function unanswered(asked: readonly Answered[]): Problem[] {
-  const failed = asked.filter(([kind, answer]) => answer.status !== 0 || !isListOf(kind, answer.output));
+function failedQueryProblems(answers: readonly ListAnswer[]): Problem[] {
+  const failed = answers.filter(([kind, answer]) => answer.status !== 0 || !isListOf(kind, answer.output));
   if (failed.length === 0) return [];
   const evidence = failed.flatMap(
     ([, answer]) =>
@@ -205,29 +213,30 @@ function unanswered(asked: readonly Answered[]): Problem[] {
 }
 
 /**
- * The labels of nodes that Barque has cordoned: for a node's turn in a rolling update, or until its operator uncordons it. A label is
- * set and removed in the same request as the cordon, so it survives any interruption.
+ * The labels on nodes that Barque has cordoned: during a rolling update (`turn`), or until the operator uncordons them
+ * (`maintenance`). A label is set and removed in the same request as the cordon, so the two stay consistent after any
+ * interruption.
  */
 export const cordonLabels = { turn: 'barque-cordoned', maintenance: 'barque-maintenance' } as const;
 type CordonLabel = (typeof cordonLabels)[keyof typeof cordonLabels];
 
-/** Leaves a node that is cordoned already without the label. */
+/** Cordons and labels a node. A node that is already cordoned does not get the label. */
 export const cordoned = (layout: HostLayout, node: DrainedNode, label: CordonLabel): CommandResource =>
-  nodePatched(layout, node, 'cordon', { field: '.spec.unschedulable', wanted: 'true' }, [
+  patchNode(layout, node, 'cordon', { field: '.spec.unschedulable', wanted: 'true' }, [
     { op: 'test', path: '/spec/unschedulable', value: null },
     { op: 'add', path: '/spec/unschedulable', value: true },
     { op: 'add', path: `/metadata/labels/${label}`, value: 'true' },
   ]);
 
-/** Leaves a node without the label cordoned. */
+/** Uncordons a node only if it has the label. */
 export const uncordoned = (layout: HostLayout, node: DrainedNode, label: CordonLabel): CommandResource =>
-  nodePatched(layout, node, 'uncordon', { field: `.metadata.labels.${label}`, wanted: '' }, [
+  patchNode(layout, node, 'uncordon', { field: `.metadata.labels.${label}`, wanted: '' }, [
     { op: 'remove', path: `/metadata/labels/${label}` },
     { op: 'add', path: '/spec/unschedulable', value: false },
   ]);
 
 /** Applies a JSON patch to the Node object unless the field has the wanted value. */
-const nodePatched = (
+const patchNode = (
   layout: HostLayout,
   { name, hostname }: DrainedNode,
   verb: string,

@@ -5,13 +5,13 @@ import { declarationOfHost } from '../../spec/endpoint-hosts.ts';
 import { lvsPlanner } from './lvs/planner.ts';
 import type { EndpointHostPlanner, StepDraft } from './step.ts';
 
-/** One line for each endpoint with hosts of its own. */
+/** One planner for each endpoint kind that has dedicated hosts. */
 const planners: readonly EndpointHostPlanner[] = [lvsPlanner];
 
-/** Asks each planner about its own hosts, not only that of the spec: an earlier spec may have had another endpoint. */
-const planEach = <Known extends Pick<Site, 'endpointHosts'>>(
-  site: Known,
-  plan: (planner: EndpointHostPlanner, site: Known) => StepDraft[],
+/** Calls every planner with its own hosts, not only the spec's planner: an earlier spec may have had another endpoint. */
+const planEach = <PartialSite extends Pick<Site, 'endpointHosts'>>(
+  site: PartialSite,
+  plan: (planner: EndpointHostPlanner, site: PartialSite) => StepDraft[],
 ): StepDraft[] =>
   planners.flatMap((planner) =>
     plan(planner, {
@@ -21,15 +21,15 @@ const planEach = <Known extends Pick<Site, 'endpointHosts'>>(
   );
 
 export const reconcileEndpointHosts: EndpointHostPlanner['reconcile'] = (site) =>
-  planEach(site, ({ reconcile }, own) => reconcile(own));
+  planEach(site, ({ reconcile }, ownSite) => reconcile(ownSite));
 
 export const updateEndpointHosts = (site: Site, needs: readonly StepId[]): StepDraft[] =>
-  planEach(site, ({ update }, own) => update(own, needs));
+  planEach(site, ({ update }, ownSite) => update(ownSite, needs));
 
 export const verifyEndpointHosts: EndpointHostPlanner['verify'] = (site, needs) =>
-  planEach(site, ({ verify }, own) => verify(own, needs));
+  planEach(site, ({ verify }, ownSite) => verify(ownSite, needs));
 
-export const resetEndpointHosts: EndpointHostPlanner['reset'] = (site) => planEach(site, ({ reset }, own) => reset(own));
+export const resetEndpointHosts: EndpointHostPlanner['reset'] = (site) => planEach(site, ({ reset }, ownSite) => reset(ownSite));
 
 /** Whether `updateEndpointHosts` repairs this finding of the health check. */
 export const isEndpointHostFault = ({ code }: Problem): boolean => planners.some(({ repairs }) => repairs.includes(code));

@@ -10,10 +10,10 @@ import { type RollingUpdate, rollingUpdate } from './rolling-update.ts';
 import type { StepDraft } from './step.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 
-/** The time limit for rewriting a database of this size in bytes, in seconds: a slow disk that does 5 MB a second. */
+/** The timeout in seconds for rewriting a database of this size in bytes. It assumes a slow disk with 5 MB/s. */
 export const rewritingSeconds = (size: number): number => 120 + Math.ceil(size / 5e6);
 
-/** etcdctl for a command whose time Barque limits; by itself it gives up after 5 s. */
+/** etcdctl for a command whose timeout Barque enforces. Its default timeout is 5 s. */
 export const etcdctlWithLongTimeout = (layout: HostLayout, pki: EtcdClientPki): string[] => [
   layout.etcdctl,
   ...etcdctlAccess(pki),
@@ -21,19 +21,19 @@ export const etcdctlWithLongTimeout = (layout: HostLayout, pki: EtcdClientPki): 
 ];
 
 /**
- * A rolling update of etcd that also works under NOSPACE. Each member in turn gives up the VIP and the leadership, and is
+ * A rolling update of etcd that also works under NOSPACE. One at a time, each member releases the VIP and the leadership, and is
  * changed while all others serve.
- * @param masters all of them, in the order of their turns
- * @param resourcesOf what is done to a member; nothing if it only has to take part again
+ * @param masters all masters, in update order
+ * @param changesFor the changes to a member; empty if it only has to return to service
  */
 export function etcdRollingUpdate(
   site: RenewalSite,
   masters: readonly SiteNode[],
   update: Pick<RollingUpdate, 'kind' | 'back' | 'needs'>,
-  resourcesOf: (node: SiteNode) => readonly Resource[],
+  changesFor: (node: SiteNode) => readonly Resource[],
 ): StepDraft[] {
   return rollingUpdate(site, masters, { ...update, phase: 'etcd', despiteNospace: true }, (node) => {
-    const etcdChanges = resourcesOf(node);
+    const etcdChanges = changesFor(node);
     return { releasesVip: etcdChanges.length > 0, etcdChanges };
   });
 }
@@ -54,9 +54,9 @@ export const disarmStep = (site: RenewalSite, quota: number | undefined, needs: 
 });
 
 /**
- * Ends the alarm NOSPACE of an etcd that no API server uses, such as a restored one: a snapshot keeps the alarm, and the size of the
- * file. Does nothing to a healthy etcd.
- * @param size of the database, in bytes
+ * Clears the NOSPACE alarm of an etcd that no API server uses, such as a restored one: a snapshot preserves the alarm and the
+ * file size. Does nothing to a healthy etcd.
+ * @param size the database size in bytes
  */
 export function nospaceCleared(layout: HostLayout, pki: EtcdClientPki, members: number, size: number): Resource[] {
   return [

@@ -27,8 +27,8 @@ export function etcd(site: Site): StepDraft[] {
   if (site.spec.etcd.topology !== 'external') return [];
   const joining = site.masters.filter((node) => isJoining(site, node));
   return [
-    ...site.masters.flatMap((node) => [program(site, node), member(site, node)]),
-    ...joining.flatMap((node, at) => membership(site, node, joining[at - 1])),
+    ...site.masters.flatMap((node) => [installBinariesStep(site, node), memberStep(site, node)]),
+    ...joining.flatMap((node, index) => membershipSteps(site, node, joining[index - 1])),
     {
       phase: 'etcd',
       kind: core.etcdQuorum,
@@ -46,31 +46,30 @@ export function etcd(site: Site): StepDraft[] {
   ];
 }
 
-/** The step that starts an external member. */
+/** The service of an external etcd member. */
 export const etcdService = (site: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ServiceResource => ({
   kind: 'service',
   unit: node.layout.etcdUnit,
   started: true,
-  watch: etcdWatched(site, node),
-  serves: etcdMemberServes(site, node),
+  watch: watchedFiles(site, node),
+  serves: memberReadinessProbe(site, node),
 });
 
 /**
- * Checks whether the member serves, for which it needs a majority. Without one it is waiting and must not be restarted: that
- * would take it away from other members that may just be starting. The members are asked at their peer port, where a waiting
- * member answers too.
+ * The readiness probe of a member, which passes only with a quorum. A member without one is waiting and must not be restarted,
+ * because peers that are just starting need it. Peers are probed on their peer port, where a waiting member responds too.
  */
-const etcdMemberServes = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ReadinessProbe => ({
-  // the read of `endpoint health`, which itself fails under an alarm
+const memberReadinessProbe = ({ spec, masters }: Pick<Site, 'spec' | 'masters'>, node: SiteNode): ReadinessProbe => ({
+  // the same read as `endpoint health`, which fails while an alarm is active
   argv: [node.layout.etcdctl, ...etcdctl(etcdClientPkiOf(spec, node.layout)), 'get', 'health'],
   restart: false,
   others: masters
     .filter((master) => master !== node)
-    .map(({ name, nodeAddress }) => ({ name, argv: peerAnswers(node.layout, etcdFilesOn(spec, node.layout), nodeAddress) })),
+    .map(({ name, nodeAddress }) => ({ name, argv: peerProbeCommand(node.layout, etcdFilesOn(spec, node.layout), nodeAddress) })),
   timeoutSeconds: 300,
 });
 
-/** A learner only answers questions about its own state, and only after it has reached the others. */
+/** A learner serves only status requests, and only after it has reached its peers. */
 export const etcdLearnerServes = ({ spec }: Pick<Site, 'spec'>, { layout }: SiteNode): ReadinessProbe => ({
   argv: [layout.etcdctl, ...etcdOwnStatusQuery(etcdClientPkiOf(spec, layout))],
   restart: false,
@@ -78,21 +77,21 @@ export const etcdLearnerServes = ({ spec }: Pick<Site, 'spec'>, { layout }: Site
 });
 
 /** kubectl is the HTTP client that every node has. etcd offers HTTP/2 at this port but does not support it. */
-const peerAnswers = (layout: HostLayout, { ca, peer }: EtcdFiles, address: string): string[] => [
+const peerProbeCommand = (layout: HostLayout, { ca, peer }: EtcdFiles, address: string): string[] => [
   ...['env', 'DISABLE_HTTP2=true', layout.kubectl, '--request-timeout=2s', '--server', `https://${address}:2380`],
   ...['--certificate-authority', ca, '--client-certificate', peer.certificate, '--client-key', peer.key],
   ...['get', '--raw', '/version'],
 ];
 
-/** The settings that an external member reads when it starts. */
-const etcdWatched = (site: Pick<Site, 'spec'>, node: SiteNode): string[] => [
+/** The files that an external member reads at start. */
+const watchedFiles = (site: Pick<Site, 'spec'>, node: SiteNode): string[] => [
   node.layout.etcd,
   ...etcdMemberPki(site, node).map((file) => file.path),
   etcdFilesOn(site.spec, node.layout).environment,
   unitPath(node.layout.etcdUnit),
 ];
 
-/** Where kubeadm has the files of a stacked member. */
+/** kubeadm's PKI directory for a stacked member. */
 const stackedPki = (layout: HostLayout): string => `${layout.kubernetesPki}/etcd`;
 
 /** The files that etcdctl needs on a master, in either topology. */
@@ -106,14 +105,17 @@ export function etcdClientPkiOf(spec: ClusterSpec, layout: HostLayout): EtcdClie
   };
 }
 
-/** The certificate and the key that a master's member serves its clients with. */
+/** The serving certificate and key of a master's etcd member. */
 export function etcdServerFilesOf(spec: ClusterSpec, layout: HostLayout): EtcdFiles['server'] {
   if (spec.etcd.topology === 'external') return etcdFilesOn(spec, layout).server;
   return { certificate: `${stackedPki(layout)}/server.crt`, key: `${stackedPki(layout)}/server.key` };
 }
 
-/** A separate step, so that no member occupies a connection while it waits for the quorum. etcdctl asks here. */
-const program = (site: Site, node: SiteNode): StepDraft => ({
+/**
+ * Installs the etcd binaries. A separate step, so that no member occupies a connection while it waits for the quorum. It includes
+ * etcdctl for the readiness probe.
+ */
+const installBinariesStep = (site: Site, node: SiteNode): StepDraft => ({
   phase: 'etcd',
   kind: core.etcdProgram,
   node,
@@ -124,16 +126,16 @@ const program = (site: Site, node: SiteNode): StepDraft => ({
 /** Whether a node has the data of an etcd member. */
 const hasData = ({ facts, storage }: SiteNode): boolean => facts.present.includes(`${storage.etcd}/member`);
 
-/** How long etcd may refuse a new member, in seconds. It requires that all others have been connected for five. */
-const patience = 60;
-/** How long a new member may need to receive all data of etcd, in seconds: gigabytes over a slow line. */
-const learning = 3600;
+/** How long etcd may reject a new member, in seconds. It requires all other members to have been connected for five seconds. */
+const addMemberTimeoutSeconds = 60;
+/** How long a learner may take to catch up, in seconds: gigabytes over a slow link. */
+const catchUpTimeoutSeconds = 3600;
 
 /**
- * A master that joins others has its place in their etcd before its member starts, and a vote once it has what they have. One after the
- * other: etcd takes one learner at a time.
+ * Adds a joining master to etcd as a learner before its member starts, and promotes it once it has caught up. Masters join
+ * sequentially, because etcd allows one learner at a time.
  */
-function membership(site: Site, node: SiteNode, before: SiteNode | undefined): StepDraft[] {
+function membershipSteps(site: Site, node: SiteNode, previous: SiteNode | undefined): StepDraft[] {
   const { spec, first } = site;
   const change = (wanted: EtcdMemberResource['wanted'], timeoutSeconds: number): EtcdMemberResource => ({
     kind: 'etcd-member',
@@ -148,8 +150,8 @@ function membership(site: Site, node: SiteNode, before: SiteNode | undefined): S
       kind: core.etcdPlace,
       node: first,
       of: node,
-      needs: [stepId(core.etcdProgram, node), ...(before === undefined ? [] : [stepId(core.etcdVote, before)])],
-      resources: [change(hasData(node) ? 'listed' : 'unstarted', patience)],
+      needs: [stepId(core.etcdProgram, node), ...(previous === undefined ? [] : [stepId(core.etcdVote, previous)])],
+      resources: [change(hasData(node) ? 'listed' : 'unstarted', addMemberTimeoutSeconds)],
     },
     {
       phase: 'etcd',
@@ -157,7 +159,7 @@ function membership(site: Site, node: SiteNode, before: SiteNode | undefined): S
       node: first,
       of: node,
       needs: [stepId(core.etcd, node)],
-      resources: [change('voter', learning)],
+      resources: [change('voter', catchUpTimeoutSeconds)],
     },
   ];
 }
@@ -169,8 +171,8 @@ export function etcdSettings(site: Site, node: SiteNode): FileResource {
   return { kind: 'file', path: etcdFiles(site.spec).environment, mode: 0o644, content };
 }
 
-function member(site: Site, node: SiteNode): StepDraft {
-  const joins = isJoining(site, node);
+function memberStep(site: Site, node: SiteNode): StepDraft {
+  const isJoiningMember = isJoining(site, node);
   const pki = etcdMemberPki(site, node);
   const { directory } = etcdFiles(site.spec);
   const unit = unitPath(node.layout.etcdUnit);
@@ -178,19 +180,19 @@ function member(site: Site, node: SiteNode): StepDraft {
     phase: 'etcd',
     kind: core.etcd,
     node,
-    // all members start at about the same time, so that none waits for the program of another
-    needs: joins ? [stepId(core.etcdPlace, node)] : site.masters.map((master) => stepId(core.etcdProgram, master)),
+    // all members start at about the same time, so that none waits for another's binary to be installed
+    needs: isJoiningMember ? [stepId(core.etcdPlace, node)] : site.masters.map((master) => stepId(core.etcdProgram, master)),
     resources: [
       { kind: 'directory', path: directory, mode: 0o755 },
       ...pki,
       { kind: 'directory', path: node.storage.etcd, mode: 0o700 },
       // the following join removes it again
-      ...((site.scope.kind === 'create' && !site.scope.founded) || (joins && !hasData(node))
+      ...((site.scope.kind === 'create' && !site.scope.founded) || (isJoiningMember && !hasData(node))
         ? [{ kind: 'file', path: barqueFiles.etcdFounding, mode: 0o600, content: `${site.cluster}\n` } as const]
         : []),
       etcdSettings(site, node),
       { kind: 'file', path: unit, mode: 0o644, content: etcdUnit(site, node) },
-      joins ? { ...etcdService(site, node), serves: etcdLearnerServes(site, node) } : etcdService(site, node),
+      isJoiningMember ? { ...etcdService(site, node), serves: etcdLearnerServes(site, node) } : etcdService(site, node),
     ],
   };
 }

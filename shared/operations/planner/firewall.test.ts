@@ -7,16 +7,16 @@ import { rulesFor } from './firewall.ts';
 import { planSite } from './plan.ts';
 
 const spec = specOf({ workers: 2 });
-const running = { firewalls: ['ufw'] };
-const facts = factsOfAll(spec, { m1: running, m2: running, w1: running });
+const withUfw = { firewalls: ['ufw'] };
+const facts = factsOfAll(spec, { m1: withUfw, m2: withUfw, w1: withUfw });
 const site = siteOf(spec, clusterUid, facts, bundleOf(spec));
 const rulesOn = (name: string) => {
   const node = site.nodes.find((one) => one.name === name);
   return node === undefined ? [] : rulesFor(site, node);
 };
 
-describe('the rules of a node', () => {
-  test('let in exactly what it is to receive, by where that comes from', () => {
+describe('the firewall rules of a node', () => {
+  test('allow exactly the required inbound traffic, by source', () => {
     expect(rulesOn('m1')).toEqual([
       'tcp 10250 10.0.0.12/31',
       'tcp 10250 10.1.0.2/31',
@@ -36,12 +36,12 @@ describe('the rules of a node', () => {
     ]);
   });
 
-  test('let in the VRRP of a master that was removed while it was off: unheard, it would take the VIP too', () => {
+  test('allow VRRP from a master that was removed while offline, so that two hosts never hold the VIP', () => {
     const rules = rulesFor({ ...site, gone: ['10.0.0.99'] }, site.first);
     expect(rules.filter((rule) => rule.includes('10.0.0.99'))).toEqual(['vrrp - 10.0.0.99/32']);
   });
 
-  test('also name nodes that were not reached', () => {
+  test('include unreachable nodes', () => {
     const record = recordFor(spec, 'standing');
     const reached = new Map([...facts].filter(([name]) => name !== 'm3'));
     const degraded = siteOf(spec, clusterUid, reached, bundleOf(spec), { record });
@@ -50,20 +50,21 @@ describe('the rules of a node', () => {
 });
 
 describe('a plan', () => {
-  const idsOf = ({ steps }: ReturnType<typeof planSite>) => steps.filter(({ title }) => title === 'firewall').map(({ id }) => id);
+  const firewallStepIds = ({ steps }: ReturnType<typeof planSite>) =>
+    steps.filter(({ title }) => title === 'firewall').map(({ id }) => id);
 
-  test('opens the firewalls that run, before anything is brought to their hosts', () => {
+  test('opens the active firewalls before anything is transferred to their hosts', () => {
     const plan = planSite(site);
-    expect(idsOf(plan)).toEqual(['firewall/m1', 'firewall/m2', 'firewall/w1']);
+    expect(firewallStepIds(plan)).toEqual(['firewall/m1', 'firewall/m2', 'firewall/w1']);
     expect(plan.steps.find(({ id }) => id === 'runtime/w1')?.needs).toEqual(['firewall/w1', 'firewall/m1']);
   });
 
-  test('leaves them alone if the spec says so', () => {
-    const left = clusterSpec.parse({ ...spec, firewall: 'leave' });
-    expect(idsOf(planSite(siteOf(left, clusterUid, facts, bundleOf(left))))).toEqual([]);
+  test('does not touch firewalls with `firewall: leave`', () => {
+    const unmanaged = clusterSpec.parse({ ...spec, firewall: 'leave' });
+    expect(firewallStepIds(planSite(siteOf(unmanaged, clusterUid, facts, bundleOf(unmanaged))))).toEqual([]);
   });
 
-  test('has the others let a new node in before anything is done there', () => {
+  test('opens the firewalls of existing nodes for a joining node before it continues', () => {
     const scope = { kind: 'follow', joining: new Set(['w1']), started: new Set<string>() } as const;
     const known = {
       record: recordFor(spec, 'standing'),

@@ -6,32 +6,38 @@ import { flowsTo } from '../../needs/flows.ts';
 import type { Resource } from '../../plan/resources/resource.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 
-/** Opens the firewalls of a node for the cluster's traffic; nothing where none runs, or where they are somebody else's to open. */
+/** Opens a node's firewalls for cluster traffic. Empty if none is active, or if the spec leaves them to the operator. */
 export const openings = (site: Site, node: SiteNode): Resource[] =>
   site.spec.firewall === 'leave' || node.facts.firewalls.length === 0 ? [] : opened(node.facts.firewalls, rulesFor(site, node));
 
-/** What a node's firewalls must let through: each flow from the addresses of those who use it, and the traffic of pods in any direction. */
+/** The rules for a node's firewalls: each flow from its clients' addresses, and pod traffic in both directions. */
 export function rulesFor(
-  { spec, nodes, masters, away, gone = [] }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'away' | 'gone'>,
+  {
+    spec,
+    nodes,
+    masters,
+    away: unreachable,
+    gone: removedAddresses = [],
+  }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'away' | 'gone'>,
   node: SiteNode,
 ): Rule[] {
   const { podSubnet } = spec.network;
-  const addresses = (all: readonly { readonly name: string; readonly nodeAddress: string }[]) =>
-    networksOf(all.filter(({ name }) => name !== node.name).map(({ nodeAddress }) => nodeAddress));
+  const addresses = (hosts: readonly { readonly name: string; readonly nodeAddress: string }[]) =>
+    networksOf(hosts.filter(({ name }) => name !== node.name).map(({ nodeAddress }) => nodeAddress));
   const sources = {
-    masters: addresses([...masters, ...away.filter(({ master }) => master)]),
-    nodes: addresses([...nodes, ...away]),
+    masters: addresses([...masters, ...unreachable.filter(({ master }) => master)]),
+    nodes: addresses([...nodes, ...unreachable]),
     pods: [podSubnet],
     anybody: ['0.0.0.0/0'],
   };
   const rules = flowsTo(node.master ? 'master' : 'worker', spec, node.port).flatMap((flow) =>
     flow.clients.who
-      .flatMap((who) => sources[who])
-      // a removed master that is switched on again must be heard, or two would hold the VIP
-      .concat(flow.protocol === 'vrrp' ? networksOf(gone) : [])
+      .flatMap((client) => sources[client])
+      // VRRP from a removed master that is powered on again must get through, or two hosts would hold the VIP
+      .concat(flow.protocol === 'vrrp' ? networksOf(removedAddresses) : [])
       .map((from): Rule => (flow.port === undefined ? `${flow.protocol} - ${from}` : `${flow.protocol} ${flow.port} ${from}`)),
   );
-  const { podCard } = networkOf(spec.network.plugin);
-  const routed: Rule[] = podCard !== undefined && node.card ? [`routed ${node.card.name} ${podCard}`] : [];
+  const { podCard: podInterface } = networkOf(spec.network.plugin);
+  const routed: Rule[] = podInterface !== undefined && node.card ? [`routed ${node.card.name} ${podInterface}`] : [];
   return [...new Set<Rule>([...rules, `from - ${podSubnet}`, `to - ${podSubnet}`, ...routed])];
 }

@@ -15,33 +15,33 @@ import type { StepDraft } from './step.ts';
 export const noStores = [`${layout.state}/blobs`, layout.programStore].map((path) => ({ kind: 'absent', path }) as const);
 
 /**
- * Phase 15: removes what no node should keep: the super-administrator's kubeconfig, the blob stores, copies of private keys from
- * earlier versions of Barque, and a registry and timers that are no longer in the spec. From here on no etcd
- * member may start without data, and the masters keep the proof that the cluster was completed, and its spec.
+ * Phase 15: removes what must not stay on a node: super-admin.conf, the blob stores, private key backups from earlier Barque
+ * versions, and a registry or timers that are no longer in the spec. From here on no etcd member may start without data. The
+ * masters store the completion marker and the applied spec.
  */
 export function handOver(site: Site): StepDraft[] {
   const { spec, first, nodes, cluster, scope } = site;
-  // programs of the add-ons are sent through the host's store
+  // add-on binaries are transferred through the host's blob store
   const addOns = addOnSteps(site);
-  const unwanted = registryChoices.filter(({ id }) => id !== spec.registry?.kind).flatMap(({ leftovers }) => leftovers);
+  const registryLeftovers = registryChoices.filter(({ id }) => id !== spec.registry?.kind).flatMap(({ leftovers }) => leftovers);
   const applied = { kind: 'file', path: layout.applied, mode: 0o600, content: yaml(spec) } as const;
-  const pods = stepId(healthChecks.systemPodsReady, first);
+  const systemPodsCheck = stepId(healthChecks.systemPodsReady, first);
   return nodes.flatMap((node): StepDraft[] => {
-    const own = addOns.filter((draft) => draft.node === node);
-    // what protects the cluster's data must not wait for a pod that may never be Ready
-    const late = own.filter(({ needs = [] }) => needs.includes(pods));
-    const cleaning: StepDraft = {
+    const nodeAddOns = addOns.filter((draft) => draft.node === node);
+    // the safeguards for the cluster's data must not wait for a pod that may never be Ready
+    const delayedAddOns = nodeAddOns.filter(({ needs = [] }) => needs.includes(systemPodsCheck));
+    const cleanupStep: StepDraft = {
       phase: 'hand-over',
       kind: core.handOver,
       node,
-      needs: [stepId(healthChecks.nodesReady, first), ...idsOf(own.filter((draft) => !late.includes(draft)))],
+      needs: [stepId(healthChecks.nodesReady, first), ...idsOf(nodeAddOns.filter((draft) => !delayedAddOns.includes(draft)))],
       resources: [
         { kind: 'absent', path: layout.superAdminConf },
-        ...(late.length === 0 ? noStores : []),
+        ...(delayedAddOns.length === 0 ? noStores : []),
         { kind: 'absent', path: layout.etcdFounding },
         ...keptKeyFiles(node).map((path) => ({ kind: 'absent', path }) as const),
         ...restoreOtherCnis(spec, node),
-        ...(node.master ? unwanted : []),
+        ...(node.master ? registryLeftovers : []),
         ...(node.master && spec.backup === undefined ? noScheduledBackup : []),
         ...(node.master ? [...noRenewalTimer(site), applied] : []),
         ...(node.master && (scope.kind === 'create' || scope.joining.has(node.name))
@@ -50,10 +50,10 @@ export function handOver(site: Site): StepDraft[] {
       ],
       ...(node.master && { names: { whom: 'nodes', resources: [applied] } as const }),
     };
-    if (late.length === 0) return [cleaning];
+    if (delayedAddOns.length === 0) return [cleanupStep];
     return [
-      cleaning,
-      { phase: 'hand-over', kind: core.emptyStores, node, needs: idsOf([cleaning, ...late]), resources: noStores },
+      cleanupStep,
+      { phase: 'hand-over', kind: core.emptyStores, node, needs: idsOf([cleanupStep, ...delayedAddOns]), resources: noStores },
     ];
   });
 }

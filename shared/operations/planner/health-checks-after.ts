@@ -9,21 +9,21 @@ import type { StepDraft } from './step.ts';
 import { systemPodsReady } from './verify.ts';
 import { verifyEndpointHosts } from './endpoint-hosts.ts';
 
-/** Tests after all of these steps that the cluster still works. etcd is not tested while a master is unreachable. */
+/** Verifies after all of these steps that the cluster still works. The etcd check is skipped while a master is unreachable. */
 export function healthChecksAfter(
   {
     spec,
     nodes,
     masters,
     first,
-    away,
+    away: unreachable,
     endpointHosts,
   }: Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away' | 'endpointHosts'>,
   steps: readonly StepDraft[],
 ): StepDraft[] {
   const { virtualAddress } = endpointOf(spec.endpoint);
   const needs = steps.map(({ kind, node, of = node }) => stepId(kind, of));
-  const done = (kind: StepKind, healthCheck: HealthCheckResource['proof'], timeoutSeconds: number): StepDraft => ({
+  const checkStep = (kind: StepKind, healthCheck: HealthCheckResource['proof'], timeoutSeconds: number): StepDraft => ({
     phase: 'verify',
     kind,
     node: first,
@@ -32,12 +32,12 @@ export function healthChecksAfter(
     resources: [{ kind: 'proof', proof: healthCheck, timeoutSeconds }],
   });
   return [
-    done(healthCheckKinds.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, 240),
-    done(healthCheckKinds.systemPodsReady, systemPodsReady({ spec, nodes, away }), 240),
-    ...(away.some(({ master }) => master)
+    checkStep(healthCheckKinds.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, 240),
+    checkStep(healthCheckKinds.systemPodsReady, systemPodsReady({ spec, nodes, away: unreachable }), 240),
+    ...(unreachable.some(({ master }) => master)
       ? []
       : [
-          done(
+          checkStep(
             healthCheckKinds.etcdHealth,
             { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec, first.layout) },
             60,
@@ -46,7 +46,7 @@ export function healthChecksAfter(
     ...(virtualAddress === undefined
       ? []
       : [
-          done(
+          checkStep(
             healthCheckKinds.singleVip,
             { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) },
             60,

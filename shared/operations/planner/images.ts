@@ -8,12 +8,12 @@ import type { StepDraft } from './step.ts';
 /** Phase 6: imports the images that each node needs and pins them, so that nothing is ever pulled. */
 export function images(site: Site): StepDraft[] {
   const { spec, bundle, nodes } = site;
-  const ofPods = podImages(spec, bundle, site.running);
+  const workloadImages = podImages(spec, bundle, site.running);
   return nodes.map((node) => ({
     phase: 'images',
     kind: core.images,
     node,
     needs: [stepId(core.runtime, node)],
-    resources: [imagesResource(bundle, archOf(node), imagesOf(node, spec, ofPods))],
+    resources: [imagesResource(bundle, archOf(node), imagesOf(node, spec, workloadImages))],
   }));
 }

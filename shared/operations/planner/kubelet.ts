@@ -14,15 +14,15 @@ import type { HostLayout } from '../../model/host-layout.ts';
 const healthz = { address: '127.0.0.1', port: 10248 };
 
 /**
- * Checks the kubelet's health endpoint on its own host; undefined if the site's settings disable it. Only after the node has
- * joined: before that the kubelet has no configuration and cannot start. kubectl serves as HTTP client, since every node has it.
+ * Probes the kubelet's healthz endpoint on its own host; undefined if the spec disables it. Use it only after the node has
+ * joined: before that the kubelet has no configuration and cannot start. kubectl is the HTTP client, since every node has it.
  */
 export function kubeletServing({ merge }: Pick<ClusterSpec, 'merge'>, layout: HostLayout): ReadinessProbe | undefined {
   const { healthzPort, healthzBindAddress } = merge.kubeadm.kubelet;
   const port = typeof healthzPort === 'number' ? healthzPort : healthz.port;
   if (port === 0) return undefined;
-  const bound = typeof healthzBindAddress === 'string' ? healthzBindAddress : healthz.address;
-  const address = bound === '0.0.0.0' ? healthz.address : bound;
+  const bindAddress = typeof healthzBindAddress === 'string' ? healthzBindAddress : healthz.address;
+  const address = bindAddress === '0.0.0.0' ? healthz.address : bindAddress;
   return {
     argv: [
       layout.kubectl,
@@ -39,22 +39,22 @@ export function kubeletHost(node: SiteNode): KubeletHost {
   return { resolvConf: resolverOf(node).path, ...(cgroupDriver && { cgroupDriver }) };
 }
 
-/** What a node's kubelet has of its own: the patch of its configuration, and nameservers for pods where the host has none. */
+/** The node-specific kubelet files: its configuration patch, and a resolv.conf for pods if the host has no usable one. */
 export function kubeletFiles(spec: ClusterSpec, node: SiteNode): FileResource[] {
-  const { path, own } = resolverOf(node);
+  const { path, own: content } = resolverOf(node);
   return [
     { kind: 'file', path: kubeletPatchFile, mode: 0o644, content: kubeletPatch(spec, node, kubeletHost(node)) },
-    ...(own === undefined ? [] : [{ kind: 'file', path, mode: 0o644, content: own } as const]),
+    ...(content === undefined ? [] : [{ kind: 'file', path, mode: 0o644, content } as const]),
   ];
 }
 
 /**
- * After init and the joins: the kubelet of every node runs and answers. It is a separate step, because those steps cannot be
- * undone.
+ * Checks after init and the joins that every kubelet is running and healthy. It is a separate step, because those steps are
+ * irreversible.
  */
 export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
   nodes.map((node) => {
-    const serves = kubeletServing(spec, node.layout);
+    const probe = kubeletServing(spec, node.layout);
     return {
       phase: node.master ? 'control-plane' : 'workers',
       kind: core.kubelet,
@@ -62,7 +62,7 @@ export const kubelets = ({ spec, nodes, first }: Site): StepDraft[] =>
       needs: [stepId(node === first ? core.init : core.join, node)],
       resources: [
         // kubeadm started it, with settings that kubeadm chose
-        { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(serves && { serves }) },
+        { kind: 'service', unit: node.layout.kubeletUnit, started: true, watch: [], ...(probe && { serves: probe }) },
       ],
     };
   });

@@ -2,28 +2,28 @@ import type { Leaf } from '../../cluster/certificates/leaves.ts';
 import { certificate, secret } from '../../model/content.ts';
 import type { FileResource } from '../../plan/resources/file.ts';
 
-/** The target of the kubelet's certificate link until it renews its certificate itself. */
+/** The target of the kubelet's client certificate symlink, until the kubelet rotates the certificate itself. */
 export const renewedClient = (link: string): string => link.replace(/[^/]+$/, 'kubelet-client-renewed.pem');
 
 /** The files of a leaf certificate on its node. */
-export function filesOf({ names, on }: Leaf): FileResource[] {
-  if (on === undefined) return [];
-  const { lies } = on;
-  switch (lies.as) {
+export function filesOf({ names, on: location }: Leaf): FileResource[] {
+  if (location === undefined) return [];
+  const { lies: storage } = location;
+  switch (storage.as) {
     case 'pair':
       return [
         // the key comes first: a program that reads both in between finds a pair that does not match, and reads again
-        { kind: 'file', path: lies.key, mode: 0o600, content: [secret(names.key)] },
-        { kind: 'file', path: lies.certificate, mode: 0o644, content: [certificate(names.certificate)] },
+        { kind: 'file', path: storage.key, mode: 0o600, content: [secret(names.key)] },
+        { kind: 'file', path: storage.certificate, mode: 0o644, content: [certificate(names.certificate)] },
       ];
     case 'kubeconfig':
       if (names.kubeconfig === undefined) throw new Error(`${names.certificate} has no kubeconfig`);
-      return [{ kind: 'file', path: lies.path, mode: 0o600, content: [secret(names.kubeconfig)] }];
+      return [{ kind: 'file', path: storage.path, mode: 0o600, content: [secret(names.kubeconfig)] }];
     case 'bundle':
       return [
         {
           kind: 'file',
-          path: renewedClient(lies.path),
+          path: renewedClient(storage.path),
           mode: 0o600,
           content: [certificate(names.certificate), secret(names.key)],
         },

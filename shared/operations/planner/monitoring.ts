@@ -8,7 +8,7 @@ import { kubectl } from '../../model/host-layout.ts';
 
 const dns = 'kube-system/kube-dns';
 
-/** The input of `monitoringOf`: each Service with its address and its first TCP port. */
+/** The query that `monitoringOf` needs: each Service with its cluster IP and its first TCP port. */
 export const servicesQuery = ({ first }: Pick<FoundCluster, 'first'>): HostQuery => ({
   host: first.name,
   argv: [

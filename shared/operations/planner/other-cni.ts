@@ -6,20 +6,29 @@ import type { SiteNode } from '../../cluster/site.ts';
 const directory = '/etc/cni/net.d';
 /** containerd only reads files that end in .conf, .conflist or .json. */
 const suffix = '.until-deployed';
-const plain = /^[A-Za-z0-9][A-Za-z0-9._-]{0,100}\.(conf|conflist|json)$/;
+const configFileName = /^[A-Za-z0-9][A-Za-z0-9._-]{0,100}\.(conf|conflist|json)$/;
 
 /**
- * The configurations of other programs, such as podman's. containerd takes the first one in the directory. Until the pod network has written its
- * own, that would be one of these, and the first pods would get addresses that no other node reaches. So they are renamed for that time.
+ * The CNI configurations of other software, such as podman. containerd uses the first one in the directory. Until the cluster's
+ * CNI has written its own, that would be one of these, and the first pods would get addresses that other nodes cannot reach. So
+ * they are renamed temporarily.
  */
-function others({ network }: ClusterSpec, { facts: { cniConfigurations = [] } }: SiteNode): readonly string[] {
+function otherCniConfigs({ network }: ClusterSpec, { facts: { cniConfigurations = [] } }: SiteNode): readonly string[] {
   const { configuration } = networkOf(network.plugin);
   const names = cniConfigurations.map((name) => (name.endsWith(suffix) ? name.slice(0, -suffix.length) : name));
-  return names.filter((name) => plain.test(name) && name > configuration);
+  return names.filter((name) => configFileName.test(name) && name > configuration);
 }
 
 export const disableOtherCnis = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
-  others(spec, node).map((name) => ({ kind: 'moved', from: `${directory}/${name}`, to: `${directory}/${name}${suffix}` }));
+  otherCniConfigs(spec, node).map((name) => ({
+    kind: 'moved',
+    from: `${directory}/${name}`,
+    to: `${directory}/${name}${suffix}`,
+  }));
 
 export const restoreOtherCnis = (spec: ClusterSpec, node: SiteNode): MovedResource[] =>
-  others(spec, node).map((name) => ({ kind: 'moved', from: `${directory}/${name}${suffix}`, to: `${directory}/${name}` }));
+  otherCniConfigs(spec, node).map((name) => ({
+    kind: 'moved',
+    from: `${directory}/${name}${suffix}`,
+    to: `${directory}/${name}`,
+  }));

@@ -6,22 +6,23 @@ import type { ClusterSpec } from '../../spec/cluster-spec.ts';
 import { etcdFiles } from '../../spec/etcd-files.ts';
 import { defaultStorage, type NamedNode } from '../../spec/resolve.ts';
 
-// What Barque and Kubernetes create on a host, by name. Nothing else is ever deleted, and not even these if they were there before.
+// The paths that Barque and Kubernetes create on a host. Cleaning deletes nothing else, and spares even these if they existed
+// before.
 
-/** A directory, and the names (shell patterns) of the cluster's entries in it. The directory itself goes once it is empty. */
+/** A directory, and shell patterns for the cluster's entries in it. The directory itself is removed once it is empty. */
 export type Owned = readonly [directory: string, name: string, ...more: string[]];
 
 type Host = Pick<NamedNode, 'master' | 'storage'>;
 
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/'));
-const anyOf = (length: number): string => '?'.repeat(length);
+const anyCharacters = (length: number): string => '?'.repeat(length);
 
-/** What an interrupted write of the node helper leaves. */
+/** The temporary files left by an interrupted write of the node helper. */
 export const partial = '.barque.*';
-/** With what an interrupted renewal by the master leaves. */
-const renewable = (...names: string[]): string[] => names.flatMap((name) => [name, `${name}.renewed`]);
-const pairs = (...stems: string[]): string[] => renewable(...stems.flatMap((stem) => [`${stem}.crt`, `${stem}.key`]));
+/** Adds the temporary files left by an interrupted automatic certificate renewal. */
+const withRenewalTempFiles = (...names: string[]): string[] => names.flatMap((name) => [name, `${name}.renewed`]);
+const pairs = (...stems: string[]): string[] => withRenewalTempFiles(...stems.flatMap((stem) => [`${stem}.crt`, `${stem}.key`]));
 
 const controlPlane = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((pod) => `${pod}.yaml`);
 const endpointPods = endpointChoices.flatMap(({ leftovers }) =>
@@ -47,10 +48,10 @@ function kubelet(directory: string): Owned[] {
     ...[8, 9, 10].map((digits) => `.${'[0-9]'.repeat(digits)}`),
   ];
   return [
-    [`${directory}/pods`, anyOf(32), [8, 4, 4, 4, 12].map(anyOf).join('-')],
-    // drivers have directories of their own names, which only the kubelet's own directory makes safe to guess
+    [`${directory}/pods`, anyCharacters(32), [8, 4, 4, 4, 12].map(anyCharacters).join('-')],
+    // drivers choose their own directory names; a wildcard is safe only in the kubelet's default directory
     [`${directory}/plugins`, directory === defaultStorage.kubelet ? '*' : 'kubernetes.io'],
-    // checkpoints of containers are made on somebody's request, and stay
+    // container checkpoints are created by users, and are preserved
     [`${directory}/checkpoints`, partial],
     [directory, partial, ...names],
   ];
@@ -60,7 +61,7 @@ function etcd(spec: ClusterSpec, { storage }: Host): Owned[] {
   const { directory, ca, server, peer, client, environment } = etcdFiles(spec);
   const files = [ca, ...[server, peer, client].flatMap(({ certificate, key }) => [certificate, key])].map(baseName);
   const external: Owned[] = [
-    [directory, partial, ...renewable(...files)],
+    [directory, partial, ...withRenewalTempFiles(...files)],
     [parentOf(environment), baseName(environment)],
   ];
   return [
@@ -77,15 +78,15 @@ export function kubernetesPaths(spec: ClusterSpec, node: Host): Owned[] {
   const all: Owned[] = [
     ...(master ? etcd(spec, node) : []),
     [storage.containerd, 'io.containerd.*', 'tmpmounts'],
-    // kubeadm writes into the default directory wherever the kubelet has its data
+    // kubeadm writes into the default directory regardless of the kubelet's root directory
     ...[...new Set([storage.kubelet, defaultStorage.kubelet])].flatMap(kubelet),
     // namespace, name and uid of a pod
-    [storage.logs, `*_*_${anyOf(32)}`, `*_*_${[8, 4, 4, 4, 12].map(anyOf).join('-')}`],
-    ['/var/log/containers', `*_*_*-${anyOf(64)}.log`],
+    [storage.logs, `*_*_${anyCharacters(32)}`, `*_*_${[8, 4, 4, 4, 12].map(anyCharacters).join('-')}`],
+    ['/var/log/containers', `*_*_*-${anyCharacters(64)}.log`],
     ...['networks', 'results', 'flannel'].map((name): Owned => [`/var/lib/cni/${name}`, '*']),
     ['/var/lib/cni', 'multus'],
-    ...['/kubelet-plugins/volume/exec', '/kubelet-plugins/volume', '/kubelet-plugins', ''].map((below): Owned => [
-      `/usr/libexec/kubernetes${below}`,
+    ...['/kubelet-plugins/volume/exec', '/kubelet-plugins/volume', '/kubelet-plugins', ''].map((subpath): Owned => [
+      `/usr/libexec/kubernetes${subpath}`,
       partial,
     ]),
     [layout.staticPods, partial, ...controlPlane, ...endpointPods],
@@ -102,13 +103,13 @@ export function kubernetesPaths(spec: ClusterSpec, node: Host): Owned[] {
       partial,
       'barque-restore-*.yaml',
       'barque-repair-etcd.yaml',
-      ...renewable(...kubeconfigs.map((name) => `${name}.conf`)),
+      ...withRenewalTempFiles(...kubeconfigs.map((name) => `${name}.conf`)),
     ],
   ];
   return all.toSorted(([a], [b]) => b.split('/').length - a.split('/').length);
 }
 
-/** Barque's configuration and programs. */
+/** Barque's configuration and binaries. */
 export const programPaths = (spec: ClusterSpec): Owned[] => [
   [
     layout.config,
@@ -122,9 +123,9 @@ export const programPaths = (spec: ClusterSpec): Owned[] => [
   [layout.bin, partial, ...new Set([...wantedOf(spec).binaries, etcdProgram, registryProgram, 'crictl', 'helm']), 'kubeadm-1.*'],
 ];
 
-/** Barque's state. The notes of what was there before, and the mark, go last. */
+/** Barque's state. The backups of the host's original state and the cluster marker are removed last. */
 export const statePaths: readonly Owned[] = [
-  // containerd makes it, empty, beside the programs
+  // containerd creates this empty directory next to the binaries
   [`${parentOf(layout.bin)}/lib`, partial],
   [parentOf(layout.bin), baseName(layout.programStore)],
   [layout.run, 'containerd', 'nri', ...endpointNames('run'), 'stamps', 'digests', '.kube', 'reboot-pending'],
@@ -138,9 +139,9 @@ export const statePaths: readonly Owned[] = [
   [layout.state, 'before', baseName(layout.mark)],
 ];
 
-/** The directories whose entries are noted before a node first uses them. */
+/** The directories that are inventoried before a node first uses them. */
 export function sharedDirectories(spec: ClusterSpec, node: Host): string[] {
-  const ofNetwork = networkOf(spec.network.plugin).traces.flatMap((one) => (one.what === 'tree' ? one.of.slice(0, 1) : []));
-  const all = [...[...kubernetesPaths(spec, node), ...programPaths(spec)].map(([directory]) => directory), ...ofNetwork];
+  const cniDirectories = networkOf(spec.network.plugin).traces.flatMap((one) => (one.what === 'tree' ? one.of.slice(0, 1) : []));
+  const all = [...[...kubernetesPaths(spec, node), ...programPaths(spec)].map(([directory]) => directory), ...cniDirectories];
   return [...new Set(all)].filter((path) => !path.startsWith(`${layout.state}/`) && !path.startsWith('/run/'));
 }

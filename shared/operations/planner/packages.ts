@@ -11,7 +11,10 @@ import { afterPrepare } from './prepare.ts';
 import { placeOf } from './place.ts';
 import type { StepDraft } from './step.ts';
 
-/** Phase 5: the container runtime, running; kubeadm, kubelet and kubectl, and the CNI plugins. No package of the host is touched. */
+/**
+ * Phase 5: installs and starts the container runtime, and installs kubeadm, kubelet, kubectl and the CNI plugins. No OS package
+ * is touched.
+ */
 export function packages(site: Site): StepDraft[] {
   const after = afterPrepare(site);
   return site.nodes.flatMap((node) => [runtime, kubernetes].map((part) => ({ ...part(site, node), needs: after(node) })));
@@ -20,8 +23,8 @@ export function packages(site: Site): StepDraft[] {
 export function runtime(site: Site, node: SiteNode): StepDraft {
   const { runtime, registry } = site.spec;
   const place = placeOf(site);
-  const { mirror: mirrorOf, serves } = registryOf(registry);
-  const mirror = mirrorOf?.(place, node);
+  const { mirror: buildMirror, serves } = registryOf(registry);
+  const mirror = buildMirror?.(place, node);
   const { resources, servers } = runtimeOf(runtime);
   return {
     phase: 'packages',
@@ -56,7 +59,7 @@ export function kubernetes(site: Site, node: SiteNode): StepDraft {
       { kind: 'file', path: `${layout.config}/crictl.yaml`, mode: 0o644, content: crictlConfig(runtimeOf(spec.runtime).socket) },
       { kind: 'link', path: '/etc/crictl.yaml', to: `${layout.config}/crictl.yaml`, unlessPresent: true },
       { kind: 'link', path: '/usr/local/bin/kubectl', to: `${layout.bin}/kubectl`, unlessPresent: true },
-      // kubeadm starts it, once it has written its configuration; `kubelet` below asks it then
+      // kubeadm starts it after writing its configuration; the `kubelet` step then probes it
       { kind: 'service', unit: layout.kubeletUnit, started: false, watch: [unit, dropIn] },
     ],
   };

@@ -4,16 +4,25 @@ import type { Place } from '../../components/component.ts';
 import type { Site, SiteNode } from '../../cluster/site.ts';
 import { archOf } from '../../bundle/resources.ts';
 
-/** A site as components see it. */
-export const placeOf = ({ spec, bundle, nodes, masters, workers, first, away, gone = [] }: Site): Place<SiteNode> => ({
+/** The view of a site that components receive. */
+export const placeOf = ({
+  spec,
+  bundle,
+  nodes,
+  masters,
+  workers,
+  first,
+  away: unreachable,
+  gone: removedAddresses = [],
+}: Site): Place<SiteNode> => ({
   nodes,
   masters,
   workers,
   first,
   peers: [
     ...masters,
-    ...away.filter(({ master }) => master),
-    ...gone.map((nodeAddress) => ({ nodeAddress, gone: true }) as const),
+    ...unreachable.filter(({ master }) => master),
+    ...removedAddresses.map((nodeAddress) => ({ nodeAddress, gone: true }) as const),
   ],
   peersOnly: hardeningOf(spec.hardening)?.peersOnly === true,
   bundle,

@@ -18,10 +18,10 @@ function stepOf({ steps }: Plan, id: string): Step {
 }
 
 /** Everything that a step waits for, directly or indirectly. */
-function before(plan: Plan, id: string): Set<string> {
+function dependenciesOf(plan: Plan, id: string): Set<string> {
   const seen = new Set<string>();
-  const visit = (at: string) => {
-    for (const need of stepOf(plan, at).needs) {
+  const visit = (current: string) => {
+    for (const need of stepOf(plan, current).needs) {
       if (seen.has(need)) continue;
       seen.add(need);
       visit(need);
@@ -46,7 +46,7 @@ describe('the plan of a cluster', () => {
   });
 
   test.each([undefined, 'standard', 'strict'].flatMap((hardening) => [365, 3650].map((leaves) => [hardening, leaves] as const)))(
-    'puts no file twice in one step (hardening %s, certificates for %i days)',
+    'never writes a file twice in one step (hardening %s, certificates for %i days)',
     (hardening, leaves) => {
       for (const topology of ['external', 'stacked'] as const) {
         const validity = { leaves, authorities: 3650 };
@@ -59,11 +59,11 @@ describe('the plan of a cluster', () => {
     },
   );
 
-  test('is always the same for the same site', () => {
+  test('is deterministic', () => {
     expect(plan()).toEqual(plan());
   });
 
-  test('has each step after those that it needs, and unique ids', () => {
+  test('lists each step after its dependencies, with unique ids', () => {
     for (const topology of ['external', 'stacked'] as const) {
       const seen = new Set<string>();
       for (const step of plan({ topology, masters: 5, workers: 7 }).steps) {
@@ -76,32 +76,32 @@ describe('the plan of a cluster', () => {
 
   test('with external etcd: all masters join in parallel, after etcd has a quorum and the first API server runs', () => {
     const p = plan();
-    expect(before(p, 'init/m1')).toContain('etcd-quorum/m1');
-    expect(before(p, 'join/m3')).toContain('init/m1');
-    expect(before(p, 'join/m3')).not.toContain('join/m2');
+    expect(dependenciesOf(p, 'init/m1')).toContain('etcd-quorum/m1');
+    expect(dependenciesOf(p, 'join/m3')).toContain('init/m1');
+    expect(dependenciesOf(p, 'join/m3')).not.toContain('join/m2');
   });
 
   test('with stacked etcd: masters join one after the other, since each join adds an etcd member', () => {
     const p = plan({ topology: 'stacked' });
-    expect(before(p, 'join/m3')).toContain('join/m2');
+    expect(dependenciesOf(p, 'join/m3')).toContain('join/m2');
     expect(p.steps.map((s) => s.id)).not.toContain('etcd/m1');
   });
 
-  test('does nothing irreversible before the first master is complete', () => {
+  test('has only init and the joins as irreversible steps, and sets up the endpoint before init', () => {
     const p = plan();
     const irreversible = p.steps.filter((s) => s.risk === 'irreversible').map((s) => s.id);
     expect(irreversible.sort()).toEqual(['init/m1', 'join/m2', 'join/m3', 'join/w1']);
-    expect(before(p, 'init/m1')).toContain('endpoint/m1');
+    expect(dependenciesOf(p, 'init/m1')).toContain('endpoint/m1');
   });
 
-  test('with external etcd: no member starts before all have the program, and the quorum of all is tested', () => {
+  test('with external etcd: no member starts before all have the binary, and the quorum check waits for all', () => {
     const p = plan();
-    const of = (title: string) => ['m1', 'm2', 'm3'].map((host) => `${title}/${host}`);
-    for (const member of of('etcd')) expect(stepOf(p, member).needs).toEqual(of('etcd-program'));
-    expect(stepOf(p, 'etcd-quorum/m1').needs).toEqual(of('etcd'));
+    const masterSteps = (title: string) => ['m1', 'm2', 'm3'].map((host) => `${title}/${host}`);
+    for (const member of masterSteps('etcd')) expect(stepOf(p, member).needs).toEqual(masterSteps('etcd-program'));
+    expect(stepOf(p, 'etcd-quorum/m1').needs).toEqual(masterSteps('etcd'));
   });
 
-  test('starts kubeadm init only if no master was completed and an external etcd is empty', () => {
+  test('runs kubeadm init only if the host has no completion marker and an external etcd is empty', () => {
     const guardOf = (p: Plan) => resources(p, 'm1', 'command').find(({ argv }) => argv.includes('init'))?.guard;
     expect(guardOf(plan({ topology: 'stacked' }))).toEqual({ absent: layout.completed });
     const { absent, silent } = guardOf(plan()) ?? {};
@@ -112,7 +112,7 @@ describe('the plan of a cluster', () => {
 
   test('lets workers join after the init, without waiting for the other masters', () => {
     expect(
-      [...before(plan(), 'join/w1')].filter((id) => id.endsWith('/m2') && !id.startsWith('etcd') && id !== 'prepare/m2'),
+      [...dependenciesOf(plan(), 'join/w1')].filter((id) => id.endsWith('/m2') && !id.startsWith('etcd') && id !== 'prepare/m2'),
     ).toEqual([]);
   });
 
@@ -125,7 +125,7 @@ describe('the plan of a cluster', () => {
     expect(resources(p, 'w1', 'binary').map((b) => b.path)).not.toContain('/opt/barque/bin/etcd');
   });
 
-  test('has no private key in it: keys are inserted later, into files that only root can read', () => {
+  test('contains no private key: keys are deferred values, written to files that only root can read', () => {
     for (const topology of ['external', 'stacked'] as const) {
       const p = plan({ topology });
       const keys = ['m1', 'm2', 'm3', 'w1'].flatMap((h) => resources(p, h, 'file')).filter((f) => f.path.endsWith('.key'));
@@ -140,7 +140,7 @@ describe('the plan of a cluster', () => {
     expect(resources(p, 'w1', 'file').map((f) => f.path)).not.toContain('/etc/barque/join.conf');
   });
 
-  test('sets the time, if the spec wants that, in a separate step that may be skipped, and the next steps wait for it', () => {
+  test('configures time sync, if the spec enables it, in a skippable step that later steps wait for', () => {
     const spec = { ...specOf(), time: { source: 'servers' as const, servers: ['10.0.0.1'] } };
     const p = planFor(spec);
     expect(stepOf(p, 'time/w1')).toMatchObject({ phase: 'prepare', needs: ['prepare/w1'], skippable: true });
@@ -149,11 +149,11 @@ describe('the plan of a cluster', () => {
     expect(plan().steps.map((s) => s.title)).not.toContain('time');
   });
 
-  test('installs Helm after the system pods are Ready, but protects the masters without waiting for either', () => {
+  test('installs Helm after the system pods are Ready, while the handover of masters waits for neither', () => {
     const p = plan();
-    expect(before(p, 'helm/m2')).toContain('system-pods-ready/m1');
-    expect(before(p, 'hand-over/m2')).not.toContain('system-pods-ready/m1');
-    expect([...before(p, 'empty-stores/m2')]).toEqual(expect.arrayContaining(['helm/m2', 'hand-over/m2']));
+    expect(dependenciesOf(p, 'helm/m2')).toContain('system-pods-ready/m1');
+    expect(dependenciesOf(p, 'hand-over/m2')).not.toContain('system-pods-ready/m1');
+    expect([...dependenciesOf(p, 'empty-stores/m2')]).toEqual(expect.arrayContaining(['helm/m2', 'hand-over/m2']));
   });
 
   test('keeps the order of phases on each host', () => {
@@ -164,28 +164,32 @@ describe('the plan of a cluster', () => {
   });
 });
 
-describe('every service is tested after it was started', () => {
-  const serving = (of: Plan, host: string) =>
-    new Map(resources(of, host, 'service').flatMap(({ unit, serves }) => (serves ? [[unit, serves] as const] : [])));
+describe('readiness probes in a plan', () => {
+  const readinessProbes = (fullPlan: Plan, host: string) =>
+    new Map(resources(fullPlan, host, 'service').flatMap(({ unit, serves }) => (serves ? [[unit, serves] as const] : [])));
 
-  test('containerd on every node, etcd on masters, the kubelet after it has joined', () => {
-    expect([...serving(plan(), 'm1').keys()]).toEqual(['barque-containerd.service', 'barque-etcd.service', 'kubelet.service']);
-    expect([...serving(plan(), 'w1').keys()]).toEqual(['barque-containerd.service', 'kubelet.service']);
-    expect(before(plan(), 'kubelet/w1')).toContain('join/w1');
-    expect(before(plan(), 'kubelet/m1')).toContain('init/m1');
+  test('cover containerd on every node, etcd on masters, and the kubelet after it has joined', () => {
+    expect([...readinessProbes(plan(), 'm1').keys()]).toEqual([
+      'barque-containerd.service',
+      'barque-etcd.service',
+      'kubelet.service',
+    ]);
+    expect([...readinessProbes(plan(), 'w1').keys()]).toEqual(['barque-containerd.service', 'kubelet.service']);
+    expect(dependenciesOf(plan(), 'kubelet/w1')).toContain('join/w1');
+    expect(dependenciesOf(plan(), 'kubelet/m1')).toContain('init/m1');
   });
 
-  test('an etcd member is not restarted because it does not serve, and knows all others', () => {
-    const { restart, others } = serving(plan(), 'm2').get('barque-etcd.service') ?? {};
+  test('do not restart an etcd member that is not ready, and list all its peers', () => {
+    const { restart, others } = readinessProbes(plan(), 'm2').get('barque-etcd.service') ?? {};
     expect(restart).toBe(false);
     expect(others?.map(({ name }) => name)).toEqual(['m1', 'm3']);
   });
 
-  test('an etcd member is asked with a program that was installed before', () => {
-    const whole = plan();
-    const done = before(whole, 'etcd/m2').add('etcd/m2');
-    const steps = whole.steps.filter(({ id, host }) => done.has(id) && host === 'm2');
-    const brought = steps.flatMap((step) => step.resources).flatMap((r) => (r.kind === 'binary' ? [r.path] : []));
-    expect(brought).toContain('/opt/barque/bin/etcdctl');
+  test('use etcdctl only after it is installed', () => {
+    const fullPlan = plan();
+    const done = dependenciesOf(fullPlan, 'etcd/m2').add('etcd/m2');
+    const steps = fullPlan.steps.filter(({ id, host }) => done.has(id) && host === 'm2');
+    const installed = steps.flatMap((step) => step.resources).flatMap((r) => (r.kind === 'binary' ? [r.path] : []));
+    expect(installed).toContain('/opt/barque/bin/etcdctl');
   });
 });

@@ -21,7 +21,7 @@ import { verify } from './verify.ts';
 import { reconcileEndpointHosts } from './endpoint-hosts.ts';
 
 /** The phases in order, as in an installation manual. */
-const chapters: readonly ((site: Site) => StepDraft[])[] = [
+const phasePlanners: readonly ((site: Site) => StepDraft[])[] = [
   prepare,
   trust,
   packages,
@@ -48,12 +48,12 @@ export function planSite(site: Site): Plan {
     site,
     inScope(
       site,
-      chapters.flatMap((chapter) => chapter(site)),
+      phasePlanners.flatMap((planPhase) => planPhase(site)),
     ),
   );
 }
 
-/** Makes a plan from steps. */
+/** Builds a plan from step drafts. */
 export const planOf = (site: Pick<Site, 'spec' | 'first'>, drafts: readonly StepDraft[]): Plan => ({
   cluster: site.spec.name,
   kubernetes: site.spec.kubernetes.version,
@@ -67,6 +67,6 @@ export const planOf = (site: Pick<Site, 'spec' | 'first'>, drafts: readonly Step
 function priority(site: Pick<Site, 'first'>, { node, phase }: StepDraft): number {
   if (phase === 'add-ons') return 0;
   const role = (n: SiteNode) => (n === site.first ? 3 : n.master ? 2 : 1);
-  const early = phase === 'prepare' || phase === 'etcd' ? 10 : 0;
-  return role(node) + early;
+  const earlyPhaseBonus = phase === 'prepare' || phase === 'etcd' ? 10 : 0;
+  return role(node) + earlyPhaseBonus;
 }

@@ -23,8 +23,8 @@ import { modulesFromPackage } from '../../preflight/modules.ts';
 import { sharedDirectories } from './owned-paths.ts';
 
 /**
- * Phase 3: the mark of this cluster, host names, swap, kernel modules and settings; then the host's firewall. OS packages and time
- * synchronisation, if the spec wants them, are separate steps, because a cluster works without them.
+ * Phase 3: the cluster marker, host names, swap, kernel modules and sysctls; then the host's firewall. OS packages and time
+ * synchronisation, if the spec enables them, are separate steps, because a cluster works without them.
  */
 export function prepare(site: Site): StepDraft[] {
   // one shared list: a thousand nodes with a thousand lines each would be a million
@@ -32,47 +32,50 @@ export function prepare(site: Site): StepDraft[] {
   const ids = newMachineIds(site);
   return site.nodes.flatMap((node) => {
     const names = { whom: 'nodes', resources: hostNames(node, lines) } as const;
-    const all: Part[] = [
+    const all: PrepareStep[] = [
       { kind: core.prepare, resources: hostResources(site, node, lines, ids.get(node.name)), names },
-      ...more(site, node),
+      ...optionalSteps(site, node),
     ];
-    return all.map((part, at): StepDraft => {
-      const before = all[at - 1];
-      return { phase: 'prepare', node, needs: before === undefined ? [] : [stepId(before.kind, node)], ...part };
+    return all.map((part, index): StepDraft => {
+      const previous = all[index - 1];
+      return { phase: 'prepare', node, needs: previous === undefined ? [] : [stepId(previous.kind, node)], ...part };
     });
   });
 }
 
-type Part = Pick<StepDraft, 'kind' | 'resources' | 'names'>;
+type PrepareStep = Pick<StepDraft, 'kind' | 'resources' | 'names'>;
 
-/** What a node gets besides, one after the other: what runs there already and what the spec says decide what that is. */
-function more(site: Site, node: SiteNode): Part[] {
+/** The optional preparation steps of a node, in order. They depend on the spec and on what already runs on the host. */
+function optionalSteps(site: Site, node: SiteNode): PrepareStep[] {
   const { packages } = preparations;
   const place = placeOf(site);
   const rules = openings(site, node);
-  const relaxes = site.spec.selinux === 'permissive' && ['enforcing', 'permissive'].includes(node.facts.selinux);
+  const setsPermissive = site.spec.selinux === 'permissive' && ['enforcing', 'permissive'].includes(node.facts.selinux);
   return [
-    { kind: core.selinux, resources: relaxes ? [{ kind: 'selinux' } as const] : [] },
-    // who comes begins once all others let it in
+    { kind: core.selinux, resources: setsPermissive ? [{ kind: 'selinux' } as const] : [] },
+    // a joining node continues only after all other firewalls allow it
     { kind: core.firewall, resources: rules, names: { whom: 'nodes', resources: rules, first: true } } as const,
     {
       kind: packages.step,
       resources: [
         ...packages.resources(site.spec.packages, place, node),
-        ...(waitsForModules(site, node) ? kernel(site, node) : []),
+        ...(waitsForModules(site, node) ? kernelResources(site, node) : []),
       ],
     },
-    timing(site, node),
+    timeSyncStep(site, node),
   ].filter(({ resources }) => resources.length > 0);
 }
 
-/** The time settings of the spec; or none any more on a node that had some. */
-function timing(site: Site, node: SiteNode): Part {
-  const { spec, formerly, founder } = site;
-  const { step, resources: of } = preparations.time;
-  const wanted = of(spec.time, { ...placeOf(site), first: founder }, node);
-  const former = node.identity && formerly.find(({ time }) => time.source !== 'host');
-  return { kind: step, resources: wanted.length === 0 && former ? noTime(former.time, founder, node) : wanted };
+/** Applies the spec's time settings, or removes those of a previous spec. */
+function timeSyncStep(site: Site, node: SiteNode): PrepareStep {
+  const { spec, formerly, founder: bootstrapMaster } = site;
+  const { step, resources: timeResources } = preparations.time;
+  const wanted = timeResources(spec.time, { ...placeOf(site), first: bootstrapMaster }, node);
+  const previousSpec = node.identity && formerly.find(({ time }) => time.source !== 'host');
+  return {
+    kind: step,
+    resources: wanted.length === 0 && previousSpec ? noTime(previousSpec.time, bootstrapMaster, node) : wanted,
+  };
 }
 
 /**
@@ -80,7 +83,7 @@ function timing(site: Site, node: SiteNode): Part {
  * same time, and the first master gets its data first.
  */
 export function afterPrepare(site: Site): (node: SiteNode) => StepId[] {
-  const last = (node: SiteNode) => stepId(more(site, node).at(-1)?.kind ?? core.prepare, node);
+  const last = (node: SiteNode) => stepId(optionalSteps(site, node).at(-1)?.kind ?? core.prepare, node);
   const first = last(site.first);
   return (node) => [...new Set([last(node), first])];
 }
@@ -94,24 +97,24 @@ const hostResources = (site: Site, node: SiteNode, lines: readonly string[], id:
   { kind: 'inventory', directories: sharedDirectories(site.spec, node) },
   // before any change, so that every changed host shows which cluster it belongs to
   { kind: 'file', path: layout.mark, mode: 0o600, content: `${site.cluster}\n` },
-  { kind: 'file', path: layout.identity, mode: 0o600, content: identityText(node) },
+  { kind: 'file', path: layout.identity, mode: 0o600, content: formatIdentity(node) },
   { kind: 'noted', settings: changedSettings },
   ...(id === undefined ? [] : [{ kind: 'machine-id', id } as const]),
   ...(node.hostname === node.facts.hostname.toLowerCase() && !node.facts.transientName
     ? []
     : [{ kind: 'hostname', hostname: node.hostname } as const]),
   ...hostNames(node, lines),
-  // an earlier try may have had another endpoint, which the kubelet would start
+  // an earlier attempt may have left another endpoint's static pod, which the kubelet would start
   ...endpointChoices.filter(({ id }) => id !== site.spec.endpoint.kind).flatMap(({ leftovers }) => leftovers),
   ...disableOtherCnis(site.spec, node),
   { kind: 'swap-off' },
   { kind: 'file', ...unmanagedNics(choiceOf(networkChoices, site.spec.network.plugin.kind).cards), mode: 0o644 },
   ...vxlanPreparation(site, node),
   ...withoutProxy(site, node),
-  ...(waitsForModules(site, node) ? [] : kernel(site, node)),
+  ...(waitsForModules(site, node) ? [] : kernelResources(site, node)),
 ];
 
-/** Also where no proxy is set today: one that is added later would cut the node off at its next boot. */
+/** Disables proxies for the units even if none is set now: one added later would cut the node off at its next boot. */
 const withoutProxy = ({ spec }: Site, { master }: SiteNode): Resource[] =>
   [
     runtimeOf(spec.runtime).unit,
@@ -123,13 +126,13 @@ const withoutProxy = ({ spec }: Site, { master }: SiteNode): Resource[] =>
 const waitsForModules = ({ spec }: Site, { facts }: SiteNode): boolean => modulesFromPackage(spec, facts) !== undefined;
 
 /** The modules first: the settings for bridges exist only with br_netfilter. */
-const kernel = (site: Site, node: SiteNode): Resource[] => [
+const kernelResources = (site: Site, node: SiteNode): Resource[] => [
   { kind: 'file', ...modulesFile, mode: 0o644 },
   ...modules.map((name) => ({ kind: 'module', name }) as const),
   ...kernelSettings(site, node),
 ];
 
-/** The kernel settings of a node, now and after its next start. */
+/** The sysctls of a node, applied now and persisted across reboots. */
 export function kernelSettings(site: Site, { facts }: SiteNode): Resource[] {
   const hardened = hardeningOf(site.spec.hardening)?.sysctls ?? [];
   const settings = [...sysctls, ...ofOldKernels(facts), ...hardened];
@@ -141,11 +144,11 @@ export function kernelSettings(site: Site, { facts }: SiteNode): Resource[] {
   ];
 }
 
-/** The node's identity, for anybody who looks at the host without the workspace. */
-const identityText = ({ name, hostname, nodeAddress, master, storage }: SiteNode): string =>
+/** The node's identity file, for inspecting the host without the workspace. */
+const formatIdentity = ({ name, hostname, nodeAddress, master, storage }: SiteNode): string =>
   `${JSON.stringify({ schema: 'barque-node-identity/v1', name, hostname, nodeAddress, master, storage }, undefined, 2)}\n`;
 
-/** What a host needs before the pod network makes its VXLAN device. Also with routes: the backend can be changed later. */
+/** Prepares a host before the CNI creates its VXLAN device. It also applies to a routed backend, which can be changed later. */
 function vxlanPreparation({ spec }: Site, node: SiteNode): Resource[] {
   const { vxlanDevices } = choiceOf(networkChoices, spec.network.plugin.kind);
   return vxlanDevices !== undefined && usesVmxnet3(node) ? offloadOff(vxlanDevices) : [];

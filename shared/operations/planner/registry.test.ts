@@ -5,20 +5,20 @@ import type { Resource } from '../../plan/resources/resource.ts';
 import { type Site, type SiteNode, siteOf } from '../../cluster/site.ts';
 import { planSite } from './plan.ts';
 
-const customers = { kind: 'external', address: 'harbor.corp', project: 'k8s', login: { user: 'robot', secret: 'harbor' } };
+const externalRegistry = { kind: 'external', address: 'harbor.corp', project: 'k8s', login: { user: 'robot', secret: 'harbor' } };
 function siteWith(registry?: object) {
   const spec = clusterSpec.parse({ ...specOf({ workers: 4 }), registry });
   return siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec));
 }
-const filesOf = (resources: readonly Resource[]) =>
+const filesByPath = (resources: readonly Resource[]) =>
   new Map(resources.flatMap((r) => (r.kind === 'file' ? [[r.path, r] as const] : [])));
 const hosts = '/var/lib/barque/registries';
 /** The resources of a node's container runtime. */
-const runtimeOf = (site: Site, { name }: SiteNode) =>
+const runtimeResources = (site: Site, { name }: SiteNode) =>
   planSite(site).steps.find(({ title, host }) => title === 'runtime' && host === name)?.resources ?? expect.unreachable();
 
 describe('the registry in a plan', () => {
-  test('is installed on every master after the nodes are Ready, and tested; its blobs stay in the store until then', () => {
+  test('is installed and verified on every master after the nodes are Ready, before the blob store is emptied', () => {
     const { steps } = planSite(siteWith({ kind: 'cluster' }));
     const named = (title: string) => steps.filter((step) => step.title === title);
     expect(named('registry').map(({ host, needs }) => [host, needs])).toEqual(
@@ -27,18 +27,18 @@ describe('the registry in a plan', () => {
     expect(named('registry-serves').map(({ host, needs }) => [host, needs])).toEqual(
       ['m1', 'm2', 'm3'].map((host) => [host, [`registry/${host}`]]),
     );
-    const kept = named('hand-over').filter(({ host, needs }) => needs.includes(`registry/${host}`));
-    expect(kept.map(({ host }) => host).sort()).toEqual(['m1', 'm2', 'm3']);
+    const waitingHandovers = named('hand-over').filter(({ host, needs }) => needs.includes(`registry/${host}`));
+    expect(waitingHandovers.map(({ host }) => host).sort()).toEqual(['m1', 'm2', 'm3']);
   });
 
   test('is absent if the spec has none', () => {
-    for (const spec of [undefined, customers])
+    for (const spec of [undefined, externalRegistry])
       expect(planSite(siteWith(spec)).steps.filter(({ title }) => title.startsWith('registry'))).toEqual([]);
   });
 
-  test('that is no longer in the spec is removed from the masters with its content, after the nodes have stopped using it', () => {
+  test('is removed from the masters with its data once the spec drops it and the nodes have stopped using it', () => {
     const isRegistry = (r: Resource) => r.kind === 'no-service' && r.unit === 'barque-registry.service';
-    const cleaned = (spec?: object) => {
+    const cleanupSteps = (spec?: object) => {
       const { steps } = planSite(siteWith(spec));
       const runtimes = steps.filter(({ title }) => title === 'runtime').map(({ id }) => id);
       const needs = (id: string): string[] => steps.find((step) => step.id === id)?.needs.flatMap((n) => [n, ...needs(n)]) ?? [];
@@ -49,49 +49,49 @@ describe('the registry in a plan', () => {
           expect(resources.findIndex(isRegistry)).toBeLessThan(
             resources.findIndex((r) => r.kind === 'absent' && r.path === '/var/lib/barque/registry'),
           );
-          const gone = resources.flatMap((r) => (r.kind === 'absent' ? [r.path] : r.kind === 'no-service' ? [r.unit] : []));
-          expect(gone).toEqual(expect.arrayContaining(['barque-registry.service', '/etc/barque/registry/tls.key']));
+          const removed = resources.flatMap((r) => (r.kind === 'absent' ? [r.path] : r.kind === 'no-service' ? [r.unit] : []));
+          expect(removed).toEqual(expect.arrayContaining(['barque-registry.service', '/etc/barque/registry/tls.key']));
           return [title, host];
         });
     };
     const masters = ['m1', 'm2', 'm3'].map((host) => ['hand-over', host]);
-    expect(cleaned()).toEqual(masters);
-    expect(cleaned(customers)).toEqual(masters);
-    expect(cleaned({ kind: 'cluster' })).toEqual([]);
+    expect(cleanupSteps()).toEqual(masters);
+    expect(cleanupSteps(externalRegistry)).toEqual(masters);
+    expect(cleanupSteps({ kind: 'cluster' })).toEqual([]);
   });
 
-  test('a master uses its own registry first, and the workers start with different ones', () => {
+  test('is tried locally first by each master, and in rotating order by the workers', () => {
     const site = siteWith({ kind: 'cluster' });
-    const asked = site.nodes.map((node) => {
-      const content = filesOf(runtimeOf(site, node)).get(`${hosts}/cluster/registry.k8s.io/hosts.toml`)?.content;
+    const mirrorOrders = site.nodes.map((node) => {
+      const content = filesByPath(runtimeResources(site, node)).get(`${hosts}/cluster/registry.k8s.io/hosts.toml`)?.content;
       return typeof content === 'string'
         ? [...content.matchAll(/https:\/\/10\.0\.0\.1(\d):5000/g)].map(([, n]) => n).join('')
         : '';
     });
-    expect(asked).toEqual(['123', '231', '312', '123', '231', '312', '123']);
+    expect(mirrorOrders).toEqual(['123', '231', '312', '123', '231', '312', '123']);
   });
 
-  test("nodes use the registry for every name in the bundle's images, and for its own name", () => {
+  test("mirrors every registry host of the bundle's images, and its own address", () => {
     const site = siteWith({ kind: 'cluster' });
-    const names = [...filesOf(runtimeOf(site, site.first)).keys()].flatMap(
+    const names = [...filesByPath(runtimeResources(site, site.first)).keys()].flatMap(
       (path) => /([^/]+)\/hosts\.toml$/.exec(path)?.[1] ?? [],
     );
     expect(names).toEqual(['10.0.0.5:5000', 'docker.io', 'ghcr.io', 'registry.k8s.io']);
   });
 
-  test("the login of the customer's registry is in files that only root can read", () => {
-    const site = siteWith(customers);
-    const files = filesOf(runtimeOf(site, site.first));
+  test('has its credentials, if it is external, in files that only root can read', () => {
+    const site = siteWith(externalRegistry);
+    const files = filesByPath(runtimeResources(site, site.first));
     expect(files.get(`${hosts}/external/registry.k8s.io/hosts.toml`)?.mode).toBe(0o600);
     expect(files.get(`${hosts}/external/harbor.corp/hosts.toml`)?.mode).toBe(0o600);
   });
 
-  test('the nodes’ settings for a registry that is no longer in the spec are removed', () => {
-    const gone = (spec?: object) =>
-      runtimeOf(siteWith(spec), siteWith(spec).first).flatMap((r) => (r.kind === 'absent' ? [r.path] : []));
+  test('has its containerd configuration removed from the nodes once the spec drops it', () => {
+    const removed = (spec?: object) =>
+      runtimeResources(siteWith(spec), siteWith(spec).first).flatMap((r) => (r.kind === 'absent' ? [r.path] : []));
     const authority = '/etc/barque/registry/ca.crt';
-    expect(gone()).toEqual([`${hosts}/cluster`, `${hosts}/external`, authority]);
-    expect(gone({ kind: 'cluster' })).toEqual([`${hosts}/external`]);
-    expect(gone(customers)).toEqual([`${hosts}/cluster`, authority]);
+    expect(removed()).toEqual([`${hosts}/cluster`, `${hosts}/external`, authority]);
+    expect(removed({ kind: 'cluster' })).toEqual([`${hosts}/external`]);
+    expect(removed(externalRegistry)).toEqual([`${hosts}/cluster`, authority]);
   });
 });

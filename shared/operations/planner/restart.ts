@@ -7,19 +7,19 @@ import { apiPort } from '../../spec/resolve.ts';
 import { etcdClientPkiOf, etcdService, etcdServerFilesOf } from './etcd.ts';
 import { apiServerServes, etcdServes } from './serving.ts';
 
-/** What a restart is planned from. It installs nothing, so it needs no bundle. */
+/** The input for planning a restart. A restart installs nothing, so it needs no bundle. */
 export type RenewalSite = Pick<Site, 'spec' | 'nodes' | 'masters' | 'first' | 'away'>;
 
 export const of = (leaves: readonly Leaf[], node: SiteNode, ...groups: LeafGroup[]): Leaf[] =>
   leaves.filter((leaf) => leaf.on?.host === node.name && groups.includes(leaf.group));
-export const healthCheck = (what: HealthCheckResource['proof'], timeoutSeconds: number): HealthCheckResource => ({
+export const healthCheck = (check: HealthCheckResource['proof'], timeoutSeconds: number): HealthCheckResource => ({
   kind: 'proof',
-  proof: what,
+  proof: check,
   timeoutSeconds,
 });
 export const api = ({ spec }: RenewalSite, { nodeAddress }: SiteNode): string => `https://${nodeAddress}:${apiPort(spec)}`;
 
-/** A component of the control plane, with the files that its pod reads at the start. */
+/** A control plane component, with the files that its pod reads at start. */
 export type Pod = StaticPodsResource['pods'][number];
 
 /** The files that an etcd member in a static pod reads. */
@@ -32,7 +32,7 @@ export const etcdServesNew = ({ spec }: RenewalSite, { layout }: SiteNode): Heal
 export const etcdQuorum = ({ spec, masters }: RenewalSite, { layout }: SiteNode, seconds: number): HealthCheckResource =>
   healthCheck({ name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec, layout) }, seconds);
 
-/** The turn of a master whose etcd member restarts with new certificates or flags, if there are any, before the other changes. */
+/** Builds a master's update: if there are new etcd certificates or flags, its member restarts before the other changes. */
 export function withEtcdRestart(
   site: RenewalSite,
   node: SiteNode,

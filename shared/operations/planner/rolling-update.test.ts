@@ -17,17 +17,21 @@ const restart: NodeTurn = {
   healthChecks: [{ kind: 'proof', proof: { name: 'rolled-out', namespaces: [] }, timeoutSeconds: 1 }],
 };
 
-const stepsOf = (turn: NodeTurn): Step[] =>
-  rollingUpdate(site, nodes, { phase: 'etcd', kind: renew, back: takePart, needs: ['start'], drain }, () => turn).map((draft) =>
-    step(draft, 1),
+const planUpdate = (nodeUpdate: NodeTurn): Step[] =>
+  rollingUpdate(site, nodes, { phase: 'etcd', kind: renew, back: takePart, needs: ['start'], drain }, () => nodeUpdate).map(
+    (draft) => step(draft, 1),
   );
-const nameOf = (one: Resource): string =>
-  one.kind === 'proof' ? one.proof.name : one.kind === 'command' ? one.unit.replace(/-.*/, '') : one.kind;
-const lineOf = ({ id, host, needs, resources }: Step): string =>
-  `${id} on ${host} after ${needs.join()}: ${resources.map(nameOf).join(' ')}`;
+const resourceName = (resource: Resource): string =>
+  resource.kind === 'proof'
+    ? resource.proof.name
+    : resource.kind === 'command'
+      ? resource.unit.replace(/-.*/, '')
+      : resource.kind;
+const formatStep = ({ id, host, needs, resources }: Step): string =>
+  `${id} on ${host} after ${needs.join()}: ${resources.map(resourceName).join(' ')}`;
 
-test('a node is drained before its change and uncordoned once it is Ready; a worker has no VIP and no etcd member', () => {
-  expect(stepsOf(restart).map(lineOf)).toEqual([
+test('drains a node before its change and uncordons it once it is Ready, with VIP and etcd steps only for masters', () => {
+  expect(planUpdate(restart).map(formatStep)).toEqual([
     'drain/m2 on m2 after start: cordon drained',
     'renew/m2 on m2 after drain/m2: api-servers-ready stands-aside etcd-quorum follows absent etcd-quorum',
     'take-part/m2 on m2 after renew/m2: absent absent api-servers-ready nodes-ready uncordon rolled-out',
@@ -39,19 +43,21 @@ test('a node is drained before its change and uncordoned once it is Ready; a wor
   ]);
 });
 
-test('a node that an interrupted run has changed is not drained again, but is uncordoned, and its workloads are waited for', () => {
-  expect(stepsOf({ releasesVip: false }).slice(3).map(lineOf)).toEqual([
+test('does not drain a node that an interrupted run already changed, but uncordons it and waits for its workloads', () => {
+  expect(planUpdate({ releasesVip: false }).slice(3).map(formatStep)).toEqual([
     'renew/w1 on w1 after await-workloads/m2: ',
     'take-part/w1 on m1 after renew/w1: nodes-ready uncordon',
     'await-workloads/w1 on m1 after take-part/w1: workloads-available forget',
   ]);
 });
 
-test('only a schedulable node gets the label, and only a node with the label is uncordoned', () => {
-  const [cordon, uncordon] = stepsOf(restart)
+test('labels only a node that it cordons, and uncordons only a labelled node', () => {
+  const [cordon, uncordon] = planUpdate(restart)
     .flatMap(({ resources }) => resources)
-    .flatMap((one): unknown[] =>
-      one.kind === 'command' && one.argv.includes('patch') ? [JSON.parse(one.argv.at(-1)?.replace('--patch=', '') ?? '')] : [],
+    .flatMap((resource): unknown[] =>
+      resource.kind === 'command' && resource.argv.includes('patch')
+        ? [JSON.parse(resource.argv.at(-1)?.replace('--patch=', '') ?? '')]
+        : [],
     );
   const path = '/metadata/labels/barque-cordoned';
   expect(cordon).toMatchObject([{ op: 'test', value: null }, { value: true }, { op: 'add', path }]);

@@ -25,70 +25,75 @@ export interface RollingUpdate {
   readonly needs: readonly StepId[];
   /** Evicts a node's pods before it is changed. A plan can have only one update that drains. */
   readonly drain?: Drain;
-  /** How many workers have their turns at once, after a first one alone. By default one. */
+  /** How many workers are updated at once, after a single canary worker. The default is one. */
   readonly batch?: number;
   /** The risk of the step that changes a node. */
   readonly risk?: Risk;
-  /** No turn begins after the end of a maintenance window. */
+  /** No node's update begins after the maintenance window has ended. */
   readonly gated?: true;
   /** Lets the update proceed under etcd's NOSPACE alarm, when no API server may be ready and no master takes the VIP. */
   readonly despiteNospace?: true;
 }
 
-/** What is done to one node. A node without changes is only returned to service, which an interrupted run may have left undone. */
+/** The update of one node. A node without changes is only returned to service, in case an interrupted run did not do that. */
 export interface NodeTurn {
   /** Whether the changes interrupt a master's API server. */
   readonly releasesVip: boolean;
   /** The changes leave the node's pods running, so it is not drained. */
   readonly keepsPods?: boolean;
-  /** A step of its own after the drain, for work that may take longer than the VIP stays released. */
+  /** A separate step after the drain, for work that may take longer than the VIP stays released. */
   readonly before?: Pick<StepDraft, 'kind' | 'resources'>;
   /** Changes that interrupt a master's etcd member. They come first. */
   readonly etcdChanges?: readonly Resource[];
   readonly changes?: readonly Resource[];
-  /** A step of its own after the changes, for work that loses the connection: a step is then repeated from its beginning. */
+  /** A separate step after the changes, for work that drops the connection, which restarts the step from its beginning. */
   readonly after?: Pick<StepDraft, 'kind' | 'resources'>;
-  /** What must hold before the next node has its turn. They run on the node if it is a master, else on the first master. */
+  /**
+   * The checks that must pass before the next node is updated. They run on the node if it is a master, else on the first master.
+   */
   readonly healthChecks?: readonly Resource[];
 }
 
 /**
- * Updates one node after the other: drain if asked, release the VIP, move etcd's leader, change, check health, return to service,
- * wait for the evicted workloads.
- * The drain is first because a disruption budget can block it for longer than the VIP stays released.
+ * Updates one node at a time: optionally drain, release the VIP, move the etcd leader, apply the changes, check health, return to
+ * service, and wait for the evicted workloads. The drain is first because a disruption budget can block it for longer than the
+ * VIP stays released.
  */
 export function rollingUpdate(
   site: RenewalSite,
   nodes: readonly SiteNode[],
   update: RollingUpdate,
-  turnOf: (node: SiteNode) => NodeTurn,
+  planNode: (node: SiteNode) => NodeTurn,
 ): StepDraft[] {
-  const batches = batchesOf(nodes, update.batch ?? 1);
+  const batches = splitIntoBatches(nodes, update.batch ?? 1);
   return batches.flatMap((batch, i) => {
     const last = update.drain ? leaving.awaitWorkloads : update.back;
     const needs = batches[i - 1]?.map((previous) => stepId(last, previous)) ?? update.needs;
-    const turns = batch.map((node) => ({ node, turn: turnOf(node) }));
-    // nodes of one batch may have replicas of the same workload, so each drain waits for those that the one before has evicted
-    const drained = turns.filter(({ turn }) => update.drain && evicts(turn)).map(({ node }) => node);
-    return turns.flatMap(({ node, turn }): StepDraft[] => {
-      const at = drained.indexOf(node);
-      const previous = drained[at - 1];
-      const later = at < 0 ? [] : drained.slice(at + 1).map(({ hostname }) => hostname);
-      const own = previous ? [stepId(leaving.awaitSharedWorkloads, previous)] : needs;
-      const waiting: StepDraft = {
+    const nodeUpdates = batch.map((node) => ({ node, nodeUpdate: planNode(node) }));
+    // nodes in a batch may run replicas of the same workload, so each drain waits for the workloads that the previous one evicted
+    const drained = nodeUpdates.filter(({ nodeUpdate }) => update.drain && needsEviction(nodeUpdate)).map(({ node }) => node);
+    return nodeUpdates.flatMap(({ node, nodeUpdate }): StepDraft[] => {
+      const index = drained.indexOf(node);
+      const previous = drained[index - 1];
+      const laterHostnames = index < 0 ? [] : drained.slice(index + 1).map(({ hostname }) => hostname);
+      const nodeNeeds = previous ? [stepId(leaving.awaitSharedWorkloads, previous)] : needs;
+      const waitStep: StepDraft = {
         ...{ phase: update.phase, kind: leaving.awaitSharedWorkloads, node: site.first, of: node, risk: 'read-only' },
-        ...{ needs: [stepId(leaving.drain, node)], resources: [workloadsAvailable(node, later)] },
+        ...{ needs: [stepId(leaving.drain, node)], resources: [workloadsAvailable(node, laterHostnames)] },
       };
-      return [...turnSteps(site, node, { ...update, needs: own }, turn), ...(later.length > 0 ? [waiting] : [])];
+      return [
+        ...nodeSteps(site, node, { ...update, needs: nodeNeeds }, nodeUpdate),
+        ...(laterHostnames.length > 0 ? [waitStep] : []),
+      ];
     });
   });
 }
 
-const evicts = ({ keepsPods = false, etcdChanges = [], changes = [] }: NodeTurn): boolean =>
+const needsEviction = ({ keepsPods = false, etcdChanges = [], changes = [] }: NodeTurn): boolean =>
   !keepsPods && etcdChanges.length + changes.length > 0;
 
-/** Each master and the first worker are alone. */
-function batchesOf(nodes: readonly SiteNode[], size: number): SiteNode[][] {
+/** Splits nodes into batches. Each master and the first worker get a batch of their own. */
+function splitIntoBatches(nodes: readonly SiteNode[], size: number): SiteNode[][] {
   const canary = nodes.find(({ master }) => !master);
   const isAlone = (node: SiteNode): boolean => node.master || node === canary;
   const batches: SiteNode[][] = [];
@@ -100,33 +105,35 @@ function batchesOf(nodes: readonly SiteNode[], size: number): SiteNode[][] {
   return batches;
 }
 
-function turnSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, turn: NodeTurn): StepDraft[] {
+function nodeSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, nodeUpdate: NodeTurn): StepDraft[] {
   const { phase, kind, back, needs, drain, risk, gated, despiteNospace } = update;
-  const { releasesVip, before, after, etcdChanges = [], changes = [], healthChecks = [] } = turn;
-  const { aside } = endpointOf(site.spec.endpoint);
+  const { releasesVip, before, after, etcdChanges = [], changes = [], healthChecks = [] } = nodeUpdate;
+  const { aside: vipRelease } = endpointOf(site.spec.endpoint);
   // only masters have credentials for kubectl and etcdctl
   const onMaster = { phase, node: node.master ? node : site.first, of: node };
   const { layout } = onMaster.node;
   const pki = etcdClientPkiOf(site.spec, layout);
   const others = site.masters.filter((master) => master !== node);
-  const lenient = despiteNospace && { unlessNospace: pki };
+  const skipUnderNospace = despiteNospace && { unlessNospace: pki };
   const ready = (masters: readonly SiteNode[], seconds = 120): Resource => ({
     ...healthCheck({ name: 'api-servers-ready', servers: masters.map((master) => api(site, master)) }, seconds),
-    ...lenient,
+    ...skipUnderNospace,
   });
   const quorum = (seconds: number): Resource =>
     healthCheck({ name: 'etcd-quorum', members: site.masters.length, pki, ...(despiteNospace && { despiteNospace }) }, seconds);
 
   const hasPeers = node.master && others.length > 0;
-  const vipReleased =
-    hasPeers && releasesVip ? [ready(others), ...(aside ? [{ ...healthCheck(aside.proof, 60), ...lenient }] : [])] : [];
-  const leaderMoved = hasPeers ? [healthCheck({ name: 'follows', pki }, 60)] : [];
-  const etcdChanged =
+  const releaseVip =
+    hasPeers && releasesVip
+      ? [ready(others), ...(vipRelease ? [{ ...healthCheck(vipRelease.proof, 60), ...skipUnderNospace }] : [])]
+      : [];
+  const moveLeader = hasPeers ? [healthCheck({ name: 'follows', pki }, 60)] : [];
+  const changeEtcd =
     node.master && etcdChanges.length > 0
-      ? [quorum(despiteNospace ? 120 : 60), ...leaderMoved, ...etcdChanges, quorum(120)]
+      ? [quorum(despiteNospace ? 120 : 60), ...moveLeader, ...etcdChanges, quorum(120)]
       : etcdChanges;
-  const returned = [
-    ...(node.master ? [...(aside?.back ?? []), ready([node], after ? 360 : 120)] : []),
+  const returnToService = [
+    ...(node.master ? [...(vipRelease?.back ?? []), ready([node], after ? 360 : 120)] : []),
     ...(drain
       ? [healthCheck({ name: 'nodes-ready', nodes: healthCheckHosts([node]) }, 240), uncordoned(layout, node, cordonLabels.turn)]
       : []),
@@ -134,18 +141,18 @@ function turnSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, tur
     ...healthChecks,
   ];
 
-  const draining = drain &&
-    evicts(turn) && [
+  const drainResources = drain &&
+    needsEviction(nodeUpdate) && [
       cordoned(layout, node, cordonLabels.turn),
       { kind: 'drained', node: node.hostname, isOff: false, notesWorkloads: true, ...drain } as const,
     ];
   const steps: StepDraft[] = [
-    ...(draining ? [{ ...onMaster, kind: leaving.drain, resources: draining }] : []),
+    ...(drainResources ? [{ ...onMaster, kind: leaving.drain, resources: drainResources }] : []),
     ...(before ? [{ phase, node, ...before }] : []),
-    { phase, kind, node, ...(risk && { risk }), resources: [...vipReleased, ...etcdChanged, ...changes] },
+    { phase, kind, node, ...(risk && { risk }), resources: [...releaseVip, ...changeEtcd, ...changes] },
     ...(after ? [{ phase, node, ...after }] : []),
-    { ...onMaster, kind: back, resources: returned },
-    // also without a drain now: an interrupted run may have made it
+    { ...onMaster, kind: back, resources: returnToService },
+    // even if this run does not drain: an interrupted run may have done so
     ...(drain
       ? [{ ...onMaster, kind: leaving.awaitWorkloads, resources: [workloadsAvailable(node), workloadsForgotten(layout, node)] }]
       : []),
@@ -156,7 +163,7 @@ function turnSteps(site: RenewalSite, node: SiteNode, update: RollingUpdate, tur
   });
 }
 
-/** A drain that fails or is cancelled leaves no node cordoned. A node whose change has failed stays so. */
+/** Uncordons a node whose drain fails or is cancelled. A node whose change fails stays cordoned. */
 export const uncordonAfterFailedDrain = (steps: readonly StepDraft[]): CleanupStep[] =>
   steps.flatMap(({ phase, kind, node, of = node, resources }) =>
     resources.flatMap((resource): CleanupStep[] => {
@@ -173,10 +180,10 @@ export function leaderLast({ observed }: Pick<FoundCluster, 'observed'>, nodes: 
   return nodes.filter(({ master }) => master).toSorted((a, b) => leads(a) - leads(b));
 }
 
-/** Warns if the API has no quorum while one master has its turn. */
+/** Warns if etcd loses its quorum, and so the API is down, while one master is updated. */
 export const apiOutage = ({ masters: { length: masters } }: Pick<RenewalSite, 'masters'>): Problem[] =>
   masters < 3 ? [problem('cluster.api-outage', { masters })] : [];
 
 /** The system pods on one node are Ready. */
-export const nodePodsReady = ({ spec, nodes, away }: RenewalSite, node: SiteNode): Resource =>
-  healthCheck(systemPodsReady({ spec, nodes: [node], away: [...away, ...nodes.filter((other) => other !== node)] }), 240);
+export const nodePodsReady = ({ spec, nodes, away: unreachable }: RenewalSite, node: SiteNode): Resource =>
+  healthCheck(systemPodsReady({ spec, nodes: [node], away: [...unreachable, ...nodes.filter((other) => other !== node)] }), 240);

@@ -11,17 +11,17 @@ import type { StepDraft } from './step.ts';
 
 const { script, service, timer } = scheduledBackups;
 
-/** The masters make snapshots of etcd by themselves, if the spec asks for it. */
+/** Installs the timer that takes etcd snapshots on each master, if the spec enables backups. */
 export function scheduledBackup({ spec, masters, first }: Site): StepDraft[] {
   const { backup } = spec;
   if (backup === undefined) return [];
-  const filesOf = ({ facts }: SiteNode) => [
+  const backupFiles = ({ facts }: SiteNode) => [
     { path: script, mode: 0o600, content: backupScript(backup, etcdClientPkiOf(spec, layout)) },
     { path: unitPath(service), mode: 0o644, content: backupService },
     { path: unitPath(timer), mode: 0o644, content: backupTimer(backup, systemOf(facts)) },
   ];
   return masters.map((node) => {
-    const files = filesOf(node);
+    const files = backupFiles(node);
     return {
       phase: 'add-ons',
       kind,
@@ -36,7 +36,7 @@ export function scheduledBackup({ spec, masters, first }: Site): StepDraft[] {
   });
 }
 
-/** What ends them. The snapshots stay until the host leaves the cluster. */
+/** Removes the backup timer. The snapshots stay until the host is removed from the cluster. */
 export const noScheduledBackup: readonly Resource[] = [
   { kind: 'no-service', unit: timer },
   { kind: 'no-service', unit: service },

@@ -12,33 +12,33 @@ import { deferredForUnreachable } from './scope.ts';
 const spec = clusterSpec.parse({ ...specOf({ workers: 2 }), registry: { kind: 'cluster' }, mutualTrust: true });
 const trust = new Map(spec.nodes.map(({ name }) => [name, `ssh-ed25519 ${name}`]));
 
-/** The file that exists if a master can learn about others without a restart. */
-const noted = '/run/barque/keepalived/revision';
+/** The file that exists if a master's Keepalived can reload its peers without a restart. */
+const revisionFile = '/run/barque/keepalived/revision';
 
 /** A cluster of m1 to m3, w1 and w2; the hosts in `unreachable` were not reached. */
-function siteFor(scope: Scope, unreachable: readonly string[], present: readonly string[] = [noted]) {
+function siteFor(scope: Scope, unreachable: readonly string[], present: readonly string[] = [revisionFile]) {
   const stage = scope.kind === 'create' ? 'founding' : 'standing';
   const facts = new Map([...factsOfAll(spec, { m1: { present: [...present] } })].filter(([name]) => !unreachable.includes(name)));
   return { ...siteOf(spec, clusterUid, facts, bundleOf(spec), { record: recordFor(spec, stage), scope }), trust };
 }
 
-function planFor(scope: Scope, unreachable: readonly string[] = [], present: readonly string[] = [noted]): Plan {
+function planFor(scope: Scope, unreachable: readonly string[] = [], present: readonly string[] = [revisionFile]): Plan {
   return planSite(siteFor(scope, unreachable, present));
 }
-const work = ({ steps }: Plan) => steps.filter(({ phase }) => phase !== 'verify');
-const ids = (plan: Plan) => work(plan).map(({ id }) => id);
-const turnsOf = (plan: Plan, title: string) =>
-  work(plan)
+const changeSteps = ({ steps }: Plan) => steps.filter(({ phase }) => phase !== 'verify');
+const ids = (plan: Plan) => changeSteps(plan).map(({ id }) => id);
+const orderingOf = (plan: Plan, title: string) =>
+  changeSteps(plan)
     .filter((step) => step.title === title)
     .map(({ host, needs }) => [host, needs.filter((need) => need.startsWith(`${title}/`))]);
 
 describe('a plan for an existing cluster', () => {
-  test('has only tests if nothing has changed', () => {
+  test('has only health checks if nothing has changed', () => {
     const plan = planFor(follow({}));
     expect([ids(plan), plan.steps.length > 0]).toEqual([[], true]);
   });
 
-  test('tests nodes and system pods side by side, but only if nothing is changed', () => {
+  test('checks nodes and system pods in parallel, but only if nothing is changed', () => {
     const needsOf = (plan: Plan, title: string) => plan.steps.find((step) => step.title === title)?.needs;
     expect(needsOf(planFor(follow({})), 'system-pods-ready')).toEqual([]);
     expect(needsOf(planFor(follow({})), 'pod-network')).toEqual(['nodes-ready/m1', 'system-pods-ready/m1']);
@@ -47,14 +47,14 @@ describe('a plan for an existing cluster', () => {
 
   test('restarts a service on one node after the other', () => {
     const plan = planFor(follow({ settings: new Set(['registry']) }));
-    expect(turnsOf(plan, 'runtime')).toEqual([
+    expect(orderingOf(plan, 'runtime')).toEqual([
       ['m1', []],
       ['m2', ['runtime/m1']],
       ['m3', ['runtime/m2']],
       ['w1', ['runtime/m3']],
       ['w2', ['runtime/w1']],
     ]);
-    expect(turnsOf(plan, 'registry')).toEqual([
+    expect(orderingOf(plan, 'registry')).toEqual([
       ['m1', []],
       ['m2', ['registry/m1']],
       ['m3', ['registry/m2']],
@@ -63,25 +63,25 @@ describe('a plan for an existing cluster', () => {
 
   test('lets a new node join without waiting for restarts on others', () => {
     const plan = planFor(follow({ joining: new Set(['w1']), settings: new Set(['registry']) }));
-    expect(Object.fromEntries(turnsOf(plan, 'runtime'))).toMatchObject({ w1: [], w2: ['runtime/m3'] });
+    expect(Object.fromEntries(orderingOf(plan, 'runtime'))).toMatchObject({ w1: [], w2: ['runtime/m3'] });
   });
 
-  test('owes the new spec to a master that is unreachable, and the new names to every node that is', () => {
+  test('defers the new spec for an unreachable master, and the new host names for every unreachable node', () => {
     const changed = follow({ settings: new Set(['mutualTrust']) });
     expect(deferredForUnreachable(siteFor(changed, ['m3', 'w1']))).toEqual(['hand-over/m3']);
-    const owed = deferredForUnreachable(siteFor(follow({ joining: new Set(['w2']) }), ['m3', 'w1']));
-    expect(owed).toEqual(expect.arrayContaining(['hand-over/m3', 'prepare/m3', 'prepare/w1']));
-    expect(owed).not.toContain('hand-over/w1');
+    const deferred = deferredForUnreachable(siteFor(follow({ joining: new Set(['w2']) }), ['m3', 'w1']));
+    expect(deferred).toEqual(expect.arrayContaining(['hand-over/m3', 'prepare/m3', 'prepare/w1']));
+    expect(deferred).not.toContain('hand-over/w1');
     expect(deferredForUnreachable(siteFor(follow({}), ['m3']))).toEqual([]);
   });
 
-  test('changes the SSH trust of existing nodes only if all of them answer', () => {
-    const trusting = (plan: Plan) => work(plan).flatMap(({ title, host }) => (title === 'trust' ? [host] : []));
-    expect(trusting(planFor(follow({ joining: new Set(['w2']) })))).toEqual(['m1', 'm2', 'm3', 'w1', 'w2']);
-    expect(trusting(planFor(follow({ joining: new Set(['w2']) }), ['m3']))).toEqual(['w2']);
+  test('changes the SSH trust of existing nodes only if all of them are reachable', () => {
+    const trustHosts = (plan: Plan) => changeSteps(plan).flatMap(({ title, host }) => (title === 'trust' ? [host] : []));
+    expect(trustHosts(planFor(follow({ joining: new Set(['w2']) })))).toEqual(['m1', 'm2', 'm3', 'w1', 'w2']);
+    expect(trustHosts(planFor(follow({ joining: new Set(['w2']) }), ['m3']))).toEqual(['w2']);
   });
 
-  test("skips only the test of etcd's health if a member is offline", () => {
+  test('skips only the etcd health check if a member is offline', () => {
     const healthChecks = (plan: Plan) => plan.steps.filter(({ phase }) => phase === 'verify').map(({ title }) => title);
     expect(healthChecks(planFor(follow({})))).toContain('etcd-health');
     expect(healthChecks(planFor(follow({}), ['w2']))).toContain('etcd-health');
@@ -90,13 +90,13 @@ describe('a plan for an existing cluster', () => {
     expect(without).toContain('nodes-ready');
   });
 
-  describe('which masters join', () => {
+  describe('with joining masters', () => {
     const plan = planFor(follow({ joining: new Set(['m2', 'm3']) }));
     const stepOf = (id: string) => plan.steps.find((step) => step.id === id) ?? expect.unreachable();
-    const whatOf = (id: string) =>
+    const resourceNames = (id: string) =>
       stepOf(id).resources.map((resource) => ('path' in resource ? resource.path : resource.kind).replace(/^.*\//, ''));
 
-    test('are added to etcd and promoted one after the other, through an existing master', () => {
+    test('adds and promotes their etcd members one at a time, through an existing master', () => {
       expect(stepOf('etcd-place/m2')).toMatchObject({ host: 'm1', needs: ['etcd-program/m2'] });
       expect(stepOf('etcd/m2')).toMatchObject({ host: 'm2', needs: ['etcd-place/m2'] });
       expect(stepOf('etcd-vote/m2')).toMatchObject({ host: 'm1', needs: ['etcd/m2'] });
@@ -104,16 +104,16 @@ describe('a plan for an existing cluster', () => {
       expect(stepOf('join/m3').needs).toContain('etcd-vote/m3');
     });
 
-    test('join one after the other, though etcd is external', () => {
-      expect(turnsOf(plan, 'join')).toEqual([
+    test('joins them one at a time, even with external etcd', () => {
+      expect(orderingOf(plan, 'join')).toEqual([
         ['m2', []],
         ['m3', ['join/m2']],
       ]);
     });
 
-    test('change only the lists of nodes on other hosts, and take part in the endpoint after all others know them', () => {
-      const [prepared, runtime] = [whatOf('prepare/m1'), whatOf('runtime/m1')];
-      expect([prepared, [...new Set(runtime)], whatOf('endpoint/m1')]).toEqual([
+    test("updates only the node lists on existing hosts, and starts a new master's Keepalived after its peers know it", () => {
+      const [prepared, runtime] = [resourceNames('prepare/m1'), resourceNames('runtime/m1')];
+      expect([prepared, [...new Set(runtime)], resourceNames('endpoint/m1')]).toEqual([
         ['hosts'],
         ['hosts.toml'],
         ['check-api', 'keepalived.conf', 'reload'],
@@ -126,7 +126,7 @@ describe('a plan for an existing cluster', () => {
       expect(stepOf('endpoint/m3').needs).toEqual(['join/m3', 'endpoint/m1']);
     });
 
-    test("restart the endpoint's part of masters from an earlier Barque, one after the other", () => {
+    test('restarts Keepalived one master at a time if an earlier Barque version deployed it without reload support', () => {
       const { steps } = planFor(follow({ joining: new Set(['m3']) }), [], []);
       const [first, second] = ['endpoint/m1', 'endpoint/m2'].map((id) => steps.find((step) => step.id === id));
       expect(first?.resources.map(({ kind }) => kind).filter((kind) => kind !== 'absent')).toEqual([
@@ -135,8 +135,8 @@ describe('a plan for an existing cluster', () => {
       expect(second?.needs).toEqual(['endpoint/m1']);
     });
 
-    test('may start their member without data once, and no longer when kubeadm starts', () => {
-      expect(whatOf('etcd/m2')).toContain('etcd-founding');
+    test('lets a new etcd member start without data only until kubeadm join', () => {
+      expect(resourceNames('etcd/m2')).toContain('etcd-founding');
       expect(stepOf('join/m2').resources).toContainEqual({ kind: 'absent', path: '/var/lib/barque/etcd-founding' });
       const settings = stepOf('etcd/m2').resources.find((one) => one.kind === 'file' && one.path.endsWith('etcd.env'));
       expect(settings).toMatchObject({
@@ -144,22 +144,22 @@ describe('a plan for an existing cluster', () => {
       });
     });
 
-    test('do not start a member again that is running since an earlier attempt', () => {
-      const again = planFor(follow({ joining: new Set(['m3']), started: new Set(['m3']) }));
-      expect(ids(again).filter((id) => id.startsWith('etcd'))).toEqual(['etcd-vote/m3']);
+    test('does not restart an etcd member that an earlier attempt started', () => {
+      const resumed = planFor(follow({ joining: new Set(['m3']), started: new Set(['m3']) }));
+      expect(ids(resumed).filter((id) => id.startsWith('etcd'))).toEqual(['etcd-vote/m3']);
     });
   });
 
-  test('are followed by the steps that the latest run has skipped, and by no others', () => {
+  test('includes the steps that the latest run skipped, and no others', () => {
     expect(ids(planFor(follow({ left: new Set(['helm/m2']) })))).toEqual(['helm/m2']);
   });
 });
 
-test('the load balancers of all workers are told of a new master at the same time', () => {
+test('adds a new master to the node-local load balancers of all workers in parallel', () => {
   const balanced = clusterSpec.parse({ ...spec, endpoint: { kind: 'node-local' } });
   const known = { record: recordFor(balanced, 'standing'), scope: follow({ joining: new Set(['m3']) }) };
   const plan = planSite(siteOf(balanced, clusterUid, factsOfAll(balanced), bundleOf(balanced), known));
-  expect(turnsOf(plan, 'node-local-balancer')).toEqual([
+  expect(orderingOf(plan, 'node-local-balancer')).toEqual([
     ['w1', []],
     ['w2', []],
   ]);

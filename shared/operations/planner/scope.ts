@@ -18,29 +18,30 @@ import { reconfigure, rolledOut } from './reconfigure/reconfigure.ts';
 import type { StepDraft } from './step.ts';
 
 /**
- * Removes steps that the plan's purpose does not need. An existing cluster is not compared with what this version of Barque would
- * write today, so a changed template or another order of rows cannot restart anything in use. Removed steps count as done.
+ * Removes the steps that are out of the plan's scope. An existing cluster is not compared with what this Barque version would
+ * write, so a changed template or a reordered node list cannot restart anything that is running. Removed steps count as done.
  */
 export function inScope(site: Site, drafts: readonly StepDraft[]): StepDraft[] {
   const { scope } = site;
-  const kept = scope.kind === 'create' ? drafts.filter((draft) => !isServing(scope, draft)) : followed(site, scope, drafts);
-  const ids = new Set(kept.map(idOf));
-  return kept.map((draft) => ({ ...draft, needs: (draft.needs ?? []).filter((id) => ids.has(id)) }));
+  const selected =
+    scope.kind === 'create' ? drafts.filter((draft) => !isServing(scope, draft)) : stepsForExistingCluster(site, scope, drafts);
+  const ids = new Set(selected.map(idOf));
+  return selected.map((draft) => ({ ...draft, needs: (draft.needs ?? []).filter((id) => ids.has(id)) }));
 }
 
-/** The name of the node that a step is about. */
-const nameIn = ({ node, of = node }: StepDraft): string => of.name;
+/** The name of the node that a step acts on. */
+const targetName = ({ node, of = node }: StepDraft): string => of.name;
 const idOf = ({ kind, node, of = node }: StepDraft): StepId => stepId(kind, of);
 
-/** A member of etcd that serves is never changed when a deployment is continued. */
+/** A healthy etcd member is never changed when a deployment is resumed. */
 const isServing = ({ serving }: Extract<Scope, { kind: 'create' }>, { kind, node }: StepDraft): boolean =>
   (kind === core.etcd || kind === core.etcdProgram) && serving.has(node.name);
 
 const registrySteps = registryChoices.flatMap(({ steps }) => steps);
 
-/** The steps of a deployment that carry a setting to a node that is there already; the other settings have steps of their own (reconfigure/). */
-const carriedBy: Readonly<Partial<Record<Followed, readonly StepKind[]>>> = {
-  // the first master is asked for it, or is no longer
+/** The deployment steps that apply each setting to an existing node. Other settings have dedicated steps in reconfigure/. */
+const stepsBySetting: Readonly<Partial<Record<Followed, readonly StepKind[]>>> = {
+  // the first master may start or stop serving NTP
   time: [core.firewall, preparations.time.step],
   packages: [preparations.packages.step],
   backup: [scheduledBackup],
@@ -54,53 +55,57 @@ const carriedBy: Readonly<Partial<Record<Followed, readonly StepKind[]>>> = {
   'certificates.validity.leaves': [renewalTimer],
   'runtime.classes': [core.runtime, core.applications],
   'merge.containerd': [core.runtime],
-  // another bundle may have other images of the pod network
+  // a different bundle may have different CNI images
   'network.plugin.backend': [core.firewall, core.images],
   'network.plugin.port': [core.firewall, core.images],
 };
 
-/** The steps that a joining master has completed if its member of etcd is running; a member must not be started twice. */
-const ofStarted: readonly StepKind[] = [core.etcdProgram, core.etcdPlace, core.etcd];
+/** The steps that a joining master has completed if its etcd member is running. A member must not be started twice. */
+const etcdStartSteps: readonly StepKind[] = [core.etcdProgram, core.etcdPlace, core.etcd];
 
-function followed(site: Site, scope: Extract<Scope, { kind: 'follow' }>, drafts: readonly StepDraft[]): StepDraft[] {
-  const { away, masters } = site;
-  const { joining, started, settings, left } = scope;
-  const come = { nodes: joining.size > 0, masters: masters.some(({ name }) => joining.has(name)), always: true };
-  const kinds = new Set<StepKind>([...settings].flatMap((setting) => carriedBy[setting] ?? []));
-  // it removes what is no longer in the spec, and the masters keep the new one
+function stepsForExistingCluster(
+  site: Site,
+  scope: Extract<Scope, { kind: 'follow' }>,
+  drafts: readonly StepDraft[],
+): StepDraft[] {
+  const { away: unreachable, masters } = site;
+  const { joining, started, settings, left: skipped } = scope;
+  const hasChanged = { nodes: joining.size > 0, masters: masters.some(({ name }) => joining.has(name)), always: true };
+  const kinds = new Set<StepKind>([...settings].flatMap((setting) => stepsBySetting[setting] ?? []));
+  // handover removes what is no longer in the spec, and stores the new spec on the masters
   if (settings.size > 0) kinds.add(core.handOver);
   // a node that is offline would lose its lines in the list of trusted keys
-  if (joining.size > 0 && away.length === 0) kinds.add(core.trust);
-  const kept = drafts.flatMap((draft): StepDraft[] => {
+  if (joining.size > 0 && unreachable.length === 0) kinds.add(core.trust);
+  const selected = drafts.flatMap((draft): StepDraft[] => {
     const { kind, phase, names } = draft;
-    const name = nameIn(draft);
+    const name = targetName(draft);
     if (phase === 'verify') return [];
-    if (joining.has(name)) return started.has(name) && ofStarted.includes(kind) ? [] : [draft];
+    if (joining.has(name)) return started.has(name) && etcdStartSteps.includes(kind) ? [] : [draft];
     if (kinds.has(kind)) return [draft];
-    const isLeft = left.has(idOf(draft));
-    if (names && (isLeft || come[names.whom])) return [{ ...draft, resources: names.resources }];
-    return isLeft ? [draft] : [];
+    const wasSkipped = skipped.has(idOf(draft));
+    if (names && (wasSkipped || hasChanged[names.whom])) return [{ ...draft, resources: names.resources }];
+    return wasSkipped ? [draft] : [];
   });
   const healthChecks = drafts.filter(
-    ({ phase, kind }) => phase === 'verify' && (kind !== etcdHealth || !away.some(({ master }) => master)),
+    ({ phase, kind }) => phase === 'verify' && (kind !== etcdHealth || !unreachable.some(({ master }) => master)),
   );
-  const steps = inTurns(afterOthers(onceKnown(kept, joining)), joining);
-  // what comes after the check that all nodes are Ready cannot come before these changes
+  const steps = serializeRestarts(addCrossNodeDependencies(awaitExistingNodes(selected, joining)), joining);
+  // steps that wait for the nodes-ready check cannot precede these changes
   const before = steps.filter(({ phase }) => phase !== 'add-ons' && phase !== 'hand-over').map(idOf);
   const changes = reconfigure(site, scope, before);
-  if (steps.length + changes.length === 0) return sideBySide(site, healthChecks);
-  const rolled = rolledOut(site, changes);
-  const after = [...changes, ...rolled].map(idOf);
+  if (steps.length + changes.length === 0) return parallelizeChecks(site, healthChecks);
+  const rolloutChecks = rolledOut(site, changes);
+  const after = [...changes, ...rolloutChecks].map(idOf);
   return [
-    ...withStored(steps, changes),
+    ...joinAfterStoredSettings(steps, changes),
     ...changes,
-    ...rolled,
+    ...rolloutChecks,
     ...healthChecks.map((draft) => (draft.kind === nodesReady ? { ...draft, needs: [...(draft.needs ?? []), ...after] } : draft)),
   ];
 }
 
-/** Where nothing is changed, no system pod is still to come. So their test does not wait for that of the nodes. */
-function sideBySide({ first }: Site, healthChecks: readonly StepDraft[]): StepDraft[] {
+/** If nothing changes, no system pod is pending, so the pod check need not wait for the node check. */
+function parallelizeChecks({ first }: Site, healthChecks: readonly StepDraft[]): StepDraft[] {
   const [nodes, pods] = [stepId(nodesReady, first), stepId(systemPodsReady, first)];
   return healthChecks.map((draft) => {
     if (draft.kind === systemPodsReady) return { ...draft, needs: [] };
@@ -108,62 +113,71 @@ function sideBySide({ first }: Site, healthChecks: readonly StepDraft[]): StepDr
   });
 }
 
-/** kubeadm gives a node that joins the settings that are stored then: the new ones. */
-function withStored(steps: readonly StepDraft[], changes: readonly StepDraft[]): StepDraft[] {
+/** Makes joins wait until the new settings are stored, because kubeadm configures a joining node from them. */
+function joinAfterStoredSettings(steps: readonly StepDraft[], changes: readonly StepDraft[]): StepDraft[] {
   const stored = changes.filter(({ kind }) => kind === storeSettings).map(idOf);
   return steps.map((draft) => (draft.kind === core.join ? { ...draft, needs: [...(draft.needs ?? []), ...stored] } : draft));
 }
 
 /**
- * Steps on existing nodes that have to wait until all are online. Masters that are offline would keep an old spec. When nodes join,
- * offline nodes would miss the new names, and SSH keys are exchanged between all nodes.
+ * The steps that are deferred until all nodes are reachable. Offline masters still have the old spec. When nodes join, offline
+ * nodes miss the new host names, and the SSH key exchange needs all nodes.
  */
 export function deferredForUnreachable(site: Site): StepId[] {
-  const { away, nodes, masters, scope, trust } = site;
-  if (scope.kind !== 'follow' || scope.joining.size + scope.settings.size === 0 || away.length === 0) return [];
-  const kept = away.filter(({ master }) => master).map((node) => stepId(core.handOver, node));
-  if (scope.joining.size === 0) return kept;
+  const { away: unreachable, nodes, masters, scope, trust } = site;
+  if (scope.kind !== 'follow' || scope.joining.size + scope.settings.size === 0 || unreachable.length === 0) return [];
+  const handovers = unreachable.filter(({ master }) => master).map((node) => stepId(core.handOver, node));
+  if (scope.joining.size === 0) return handovers;
   const newMasters = masters.some(({ name }) => scope.joining.has(name));
-  const lists = newMasters ? [...packages(site), ...endpoint(site)].filter(({ names }) => names?.whom === 'masters') : [];
+  const masterListSteps = newMasters
+    ? [...packages(site), ...endpoint(site)].filter(({ names }) => names?.whom === 'masters')
+    : [];
   const kindsFor = ({ master }: NamedNode) => [
-    ...new Set([core.prepare, core.firewall, ...lists.filter(({ node }) => node.master === master).map(({ kind }) => kind)]),
+    ...new Set([
+      core.prepare,
+      core.firewall,
+      ...masterListSteps.filter(({ node }) => node.master === master).map(({ kind }) => kind),
+    ]),
   ];
   return [
-    ...kept,
-    ...away.flatMap((node) => kindsFor(node).map((kind) => stepId(kind, node))),
-    ...(trust === undefined ? [] : [...nodes, ...away].map((node) => stepId(core.trust, node))),
+    ...handovers,
+    ...unreachable.flatMap((node) => kindsFor(node).map((kind) => stepId(kind, node))),
+    ...(trust === undefined ? [] : [...nodes, ...unreachable].map((node) => stepId(core.trust, node))),
   ];
 }
 
-/** Lets joining nodes wait with a step until the existing nodes know them, if the step requires that. */
-function onceKnown(drafts: readonly StepDraft[], joining: ReadonlySet<string>): StepDraft[] {
-  const there = drafts.filter((draft) => !joining.has(nameIn(draft)));
+/** Makes a joining node's step wait for the same step on the existing nodes, if it sets `names.first`. */
+function awaitExistingNodes(drafts: readonly StepDraft[], joining: ReadonlySet<string>): StepDraft[] {
+  const existing = drafts.filter((draft) => !joining.has(targetName(draft)));
   return drafts.map((draft) => {
-    if (draft.names?.first !== true || !joining.has(nameIn(draft))) return draft;
-    const others = there.filter(({ kind }) => kind === draft.kind).map(idOf);
+    if (draft.names?.first !== true || !joining.has(targetName(draft))) return draft;
+    const others = existing.filter(({ kind }) => kind === draft.kind).map(idOf);
     return { ...draft, needs: [...(draft.needs ?? []), ...others] };
   });
 }
 
-/** Applications need their images, ports and runtimes on all nodes, and a registry goes once no node asks it any more. */
-function afterOthers(drafts: readonly StepDraft[]): StepDraft[] {
-  const of = (wanted: StepKind) => drafts.filter(({ kind }) => kind === wanted).map(idOf);
-  const more = new Map([
-    [core.applications, [...of(core.images), ...of(core.firewall), ...of(core.runtime)]],
-    [core.handOver, of(core.runtime)],
+/** Applications need their images, ports and runtimes on all nodes, and a registry is removed only once no node uses it. */
+function addCrossNodeDependencies(drafts: readonly StepDraft[]): StepDraft[] {
+  const idsOfKind = (wanted: StepKind) => drafts.filter(({ kind }) => kind === wanted).map(idOf);
+  const extraNeeds = new Map([
+    [core.applications, [...idsOfKind(core.images), ...idsOfKind(core.firewall), ...idsOfKind(core.runtime)]],
+    [core.handOver, idsOfKind(core.runtime)],
   ]);
-  return drafts.map((draft) => ({ ...draft, needs: [...new Set([...(draft.needs ?? []), ...(more.get(draft.kind) ?? [])])] }));
+  return drafts.map((draft) => ({
+    ...draft,
+    needs: [...new Set([...(draft.needs ?? []), ...(extraNeeds.get(draft.kind) ?? [])])],
+  }));
 }
 
-/** Nobody depends on the load balancer of a worker but that worker. */
-const ofMasters = endpointChoices.filter(({ runsOn }) => runsOn === undefined);
-const startsAgain = new Set<StepKind>([core.runtime, ...registrySteps, ...ofMasters.flatMap(({ steps }) => steps)]);
+/** Only endpoints on masters need serial restarts: a worker's load balancer serves only that worker. */
+const masterEndpoints = endpointChoices.filter(({ runsOn }) => runsOn === undefined);
+const restartingSteps = new Set<StepKind>([core.runtime, ...registrySteps, ...masterEndpoints.flatMap(({ steps }) => steps)]);
 
-/** Steps that restart a service on nodes in use run one node after the other. */
-function inTurns(drafts: readonly StepDraft[], joining: ReadonlySet<string>): StepDraft[] {
+/** Serialises the steps that restart a service on existing nodes. */
+function serializeRestarts(drafts: readonly StepDraft[], joining: ReadonlySet<string>): StepDraft[] {
   const last = new Map<StepKind, StepDraft>();
   return drafts.map((draft) => {
-    if (joining.has(nameIn(draft)) || !startsAgain.has(draft.kind)) return draft;
+    if (joining.has(targetName(draft)) || !restartingSteps.has(draft.kind)) return draft;
     const before = last.get(draft.kind);
     last.set(draft.kind, draft);
     return before === undefined ? draft : { ...draft, needs: [...(draft.needs ?? []), stepId(before.kind, before.node)] };

@@ -7,7 +7,7 @@ import type { StepDraft } from './step.ts';
 export interface Stage {
   /** Added to the ids of its steps, where several stages have steps of the same kind: `upgrade-etcd/m1@3.6.16`. */
   readonly label?: string;
-  /** What they need outside the stage is ignored. */
+  /** Dependencies on steps outside the stage are ignored. */
   readonly steps: readonly StepDraft[];
   readonly cleanup?: readonly CleanupStep[];
 }
@@ -21,9 +21,9 @@ export function inSequence(stages: readonly Stage[]): { readonly steps: StepDraf
       ...step,
       of: { name: labelled((step.of ?? step.node).name) },
     });
-    const own = new Set(idsOf(steps));
+    const stageIds = new Set(idsOf(steps));
     const drafts = steps.map((step): StepDraft => {
-      const needs = (step.needs ?? []).filter((id) => own.has(id)).map(labelled);
+      const needs = (step.needs ?? []).filter((id) => stageIds.has(id)).map(labelled);
       return { ...renamed(step), needs: needs.length > 0 ? needs : previous };
     });
     const needed = new Set(drafts.flatMap(({ needs = [] }) => needs));

@@ -2,8 +2,8 @@ import type { EtcdClientPki, HealthCheck } from '../../plan/resources/health-che
 import { etcdctl } from '../../cluster/health/etcd.ts';
 import type { HostLayout } from '../../model/host-layout.ts';
 
-// Go accepts a certificate that is itself in the list of trusted ones. If a client trusts only one leaf certificate and no CA, a
-// successful connection proves that exactly this leaf is served (crypto/x509, Certificate.Verify), without openssl on the host.
+// Go accepts a certificate that is itself in the trust store (crypto/x509, Certificate.Verify). If a client trusts only one leaf
+// certificate and no CA, a successful connection shows that exactly this certificate is served, without openssl on the host.
 
 type Serves = Extract<HealthCheck, { name: 'serves' }>;
 
@@ -21,7 +21,7 @@ export function apiServerServes(layout: HostLayout, server: string): Serves {
   };
 }
 
-/** This host's etcd member serves this certificate, and accepts the clients'. */
+/** This host's etcd member serves this certificate, and accepts the client certificate. */
 export const etcdServes = (layout: HostLayout, pki: EtcdClientPki, certificate: string): Serves => ({
   name: 'serves',
   certificate,

@@ -4,20 +4,23 @@ import type { EndpointId } from '../../components/chosen.ts';
 import type { StepId } from '../../plan/plan.ts';
 import type { ProblemCode } from '../../problems/problem.ts';
 
-/** Creates a step of a plan for a site. */
+/** A step draft on a node of a site. */
 export type StepDraft = Draft<SiteNode>;
 
-/** Plans the work on the hosts of an endpoint that are no nodes. It gets a site with only that endpoint's hosts, often none. */
+/**
+ * Plans the work on an endpoint's dedicated hosts, which are not nodes. It receives a site with only that endpoint's hosts, often
+ * none.
+ */
 export interface EndpointHostPlanner {
   readonly kind: EndpointId;
   /** The steps of an apply, which end before `kubeadm init`. */
   readonly reconcile: (site: Site) => StepDraft[];
-  /** Gives the running hosts the site's masters, without a bundle: after a master is removed, and in a repair. */
+  /** Updates the list of masters on the running hosts, without a bundle: after a master is removed, and in a repair. */
   readonly update: (site: Site, needs: readonly StepId[]) => StepDraft[];
   /** The findings of the health check that `update` repairs. */
   readonly repairs: readonly ProblemCode[];
   /** The health checks of the hosts that were reached. */
   readonly verify: (site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>, needs: readonly StepId[]) => StepDraft[];
-  /** Cleans every host that has this cluster's mark. */
+  /** Cleans every host that has this cluster's marker. */
   readonly reset: (site: Pick<Site, 'spec' | 'cluster' | 'endpointHosts'>) => StepDraft[];
 }

@@ -5,7 +5,7 @@ import { planSite } from './plan.ts';
 
 const os = { id: 'kylin', version: 'V10', name: 'Kylin Linux Advanced Server V10 (Lance)' };
 
-test("containers and the kubelet use the same cgroup driver: that of each host's system", () => {
+test("containerd and the kubelet use the same cgroup driver, chosen by each host's OS", () => {
   const files = planSite(siteWith({ facts: { w1: { os } } }))
     .steps.filter(({ host }) => host === 'w1' || host === 'm1')
     .flatMap(({ host, resources }) =>
@@ -18,18 +18,20 @@ test("containers and the kubelet use the same cgroup driver: that of each host's
   expect(text('m1 /etc/barque/containerd.toml')).toContain('SystemdCgroup = true\n');
 });
 
-test("NetworkManager is told to leave the pod network's cards alone, and none of the host's", () => {
+test("marks the pod network's interfaces as unmanaged for NetworkManager, but none of the host's NICs", () => {
   const rule = planSite(siteWith())
     .steps.filter(({ host, phase }) => host === 'w1' && phase === 'prepare')
     .flatMap(({ resources }) => resources.filter((one) => one.kind === 'file'))
     .find(({ path }) => path.startsWith('/etc/udev/rules.d/'));
   const [, names = ''] = /^SUBSYSTEM=="net", KERNEL=="(.+)", ENV\{NM_UNMANAGED\}="1"\n$/.exec(shown(rule?.content ?? '')) ?? [];
   const matches = new RegExp(`^(${names.replaceAll('.', '\\.').replaceAll('*', '.*')})$`);
-  const ofPods = ['cni0', 'flannel.1', 'veth1a2b3c4d'];
-  expect([...ofPods, 'eth0', 'ens192', 'bond0', 'br0', 'vlan10'].filter((nic) => matches.test(nic))).toEqual(ofPods);
+  const podInterfaces = ['cni0', 'flannel.1', 'veth1a2b3c4d'];
+  expect([...podInterfaces, 'eth0', 'ens192', 'bond0', 'br0', 'vlan10'].filter((nic) => matches.test(nic))).toEqual(
+    podInterfaces,
+  );
 });
 
-test('SELinux is changed only if the spec asks for it, and only where it is on', () => {
+test('sets SELinux to permissive only if the spec requests it, and only on hosts where it is enabled', () => {
   const facts = { m1: { selinux: 'enforcing' }, m2: { selinux: 'permissive' }, m3: { selinux: 'disabled' } } as const;
   const changed = (selinux: 'keep' | 'permissive') =>
     planSite(siteWith({ spec: { selinux }, facts }))
@@ -39,7 +41,7 @@ test('SELinux is changed only if the spec asks for it, and only where it is on',
   expect(changed('permissive')).toEqual(['m1', 'm2']);
 });
 
-test('containerd does without unprivileged ports and ICMP on kernels before 4.11, where it would refuse to work', () => {
+test("disables containerd's unprivileged ports and ICMP on kernels before 4.11, which do not support them", () => {
   const facts = { w1: { kernel: '3.10.0-1127.el7.x86_64' }, m1: { kernel: '4.18.0-305.el8.x86_64' } };
   const off = 'enable_unprivileged_ports = false\nenable_unprivileged_icmp = false\n';
   const steps = planSite(siteWith({ facts })).steps.filter(({ resources }) =>

@@ -16,8 +16,8 @@ const step = (id: string, ...needs: string[]): Step => ({
 });
 const ids = (steps: readonly Step[]) => steps.map((s) => s.id);
 
-describe('the order of steps', () => {
-  test('has each step after all that it needs, and none missing or twice', () => {
+describe('the topological sort of steps', () => {
+  test('puts each step after its dependencies, without dropping or duplicating any', () => {
     // a step needs only steps with lower numbers, so there is no cycle; their order in the input is random
     const graph = fc
       .array(fc.array(fc.nat(29), { maxLength: 4 }), { maxLength: 30 })
@@ -36,16 +36,16 @@ describe('the order of steps', () => {
     );
   });
 
-  test('keeps the given order where no step waits for another', () => {
+  test('keeps the input order of independent steps', () => {
     expect(ids(topological([step('b'), step('a'), step('c')]))).toEqual(['b', 'a', 'c']);
   });
 
-  test('a cycle, or a missing step, is reported as an error of the planner', () => {
+  test('throws on a cycle or a missing dependency', () => {
     expect(() => topological([step('a', 'b'), step('b', 'a'), step('c')])).toThrow('cycle');
     expect(() => topological([step('a', 'gone')])).toThrow('a needs gone');
   });
 
-  test('ten thousand steps in a chain, in reverse order, are sorted quickly', () => {
+  test('sorts a reversed chain of 10,000 steps quickly', () => {
     const chain = Array.from({ length: 10_000 }, (_, i) => step(`s${i}`, ...(i > 0 ? [`s${i - 1}`] : [])));
     expect(ids(topological(chain.toReversed()))).toEqual(ids(chain));
   });

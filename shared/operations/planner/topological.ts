@@ -16,9 +16,9 @@ export function topological(steps: readonly Step[]): Step[] {
   const ordered: Step[] = steps.filter((s) => s.needs.length === 0);
   for (const s of ordered) {
     for (const dependant of dependants.get(s.id) ?? []) {
-      const left = (waiting.get(dependant.id) ?? 0) - 1;
-      waiting.set(dependant.id, left);
-      if (left === 0) ordered.push(dependant);
+      const remaining = (waiting.get(dependant.id) ?? 0) - 1;
+      waiting.set(dependant.id, remaining);
+      if (remaining === 0) ordered.push(dependant);
     }
   }
   if (ordered.length !== steps.length) throw new Error('the plan has a cycle');

@@ -8,9 +8,9 @@ import { trust, trustPaths } from './trust.ts';
 const spec = specOf({ masters: 3, workers: 1 });
 const facts = (present: readonly string[] = []) =>
   new Map(
-    [...factsOfAll(spec)].map(([name, of]) => [
+    [...factsOfAll(spec)].map(([name, hostFacts]) => [
       name,
-      { ...of, sshHostKeys: [`ssh-ed25519 HOST${name}`], present: [...of.present, ...present] },
+      { ...hostFacts, sshHostKeys: [`ssh-ed25519 HOST${name}`], present: [...hostFacts.present, ...present] },
     ]),
   );
 const site = (change: Partial<Site> = {}, present: readonly string[] = []): Site => ({
@@ -23,7 +23,7 @@ const text = (resource: Resource): string =>
     ? `${resource.kind} ${resource.path}\n${resource.lines.map((line) => `    ${line}\n`).join('')}`
     : `${resource.kind} ${'path' in resource ? resource.path : ''}\n`;
 
-test('every node gets its own key and the same list of keys, after it was prepared', async () => {
+test('with SSH trust, every node receives its own key and all public keys after it is prepared', async () => {
   const steps = trust(site({ trust: keys }));
   expect(steps.map(({ node, needs }) => [node.name, needs])).toEqual(spec.nodes.map(({ name }) => [name, [`prepare/${name}`]]));
   await expect(
@@ -35,11 +35,11 @@ test('every node gets its own key and the same list of keys, after it was prepar
   expect(JSON.stringify(steps[0]?.resources)).toContain('pki.ssh.m1.key');
 });
 
-test('nothing is installed unless the spec wants it', () => {
+test('SSH trust is not set up unless the spec enables it', () => {
   expect(planSite(site()).steps.filter((step) => step.phase === 'trust')).toEqual([]);
 });
 
-test('if it is no longer wanted it is removed from the nodes that have it, the key last', () => {
+test('disabling SSH trust removes it from the nodes that have it, the private key last', () => {
   const steps = trust(site({}, [trustPaths.key]));
   expect(steps).toHaveLength(4);
   const { authorizedKeys, knownHosts, config, key } = trustPaths;

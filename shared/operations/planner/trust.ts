@@ -19,43 +19,43 @@ export const trustPaths = {
   knownHosts: `${home}/known_hosts`,
 } as const;
 
-/** Looked up on each node, because trust that is no longer wanted has to be removed. */
+/** Probed on each node, because trust has to be removed once the spec disables it. */
 export const trustNeeds: Needs = { paths: [trustPaths.key] };
 
 /**
- * SSH trust between the nodes, if the spec wants it: each node gets a key that all others accept, and knows all host keys. If it
- * is no longer wanted it is removed from the nodes that have it.
+ * Sets up SSH trust between the nodes, if the spec enables it: each node receives a key that all others accept, and all host
+ * keys. Otherwise it removes the trust from the nodes that have it.
  */
 export function trust(site: Pick<Site, 'nodes' | 'trust'>): StepDraft[] {
-  const blocks = blocksOf(site);
-  const wanted = site.trust !== undefined;
+  const blocks = sshConfigBlocks(site);
+  const isEnabled = site.trust !== undefined;
   return site.nodes
-    .filter((node) => wanted || node.facts.present.includes(trustPaths.key))
+    .filter((node) => isEnabled || node.facts.present.includes(trustPaths.key))
     .map((node) => ({
       phase: 'trust',
       kind: core.trust,
       node,
       needs: [stepId(core.prepare, node)],
-      // keys that are no longer used are removed from the node
-      skippable: wanted,
-      resources: wanted ? [...keyOf(node), ...blocks] : [...blocks, { kind: 'absent', path: trustPaths.key }],
+      // the removal of unused keys must not be skipped
+      skippable: isEnabled,
+      resources: isEnabled ? [...privateKeyResources(node), ...blocks] : [...blocks, { kind: 'absent', path: trustPaths.key }],
     }));
 }
 
-const keyOf = ({ name }: SiteNode): Resource[] => [
+const privateKeyResources = ({ name }: SiteNode): Resource[] => [
   { kind: 'directory', path: home, mode: 0o700 },
   { kind: 'file', path: trustPaths.key, mode: 0o600, content: [secret(nodeTrustKey(name))] },
 ];
 
 /** The same lines on every node; empty if the nodes no longer trust each other. */
-function blocksOf({ nodes, trust }: Pick<Site, 'nodes' | 'trust'>): Resource[] {
+function sshConfigBlocks({ nodes, trust }: Pick<Site, 'nodes' | 'trust'>): Resource[] {
   const block = (path: string, lines: readonly string[]): Resource => ({
     kind: 'block',
     path,
     block: 'barque',
     lines: trust === undefined ? [] : lines,
   });
-  const names = nodes.flatMap(namesOf);
+  const names = nodes.flatMap(sshHostNames);
   return [
     block(
       trustPaths.authorizedKeys,
@@ -64,19 +64,21 @@ function blocksOf({ nodes, trust }: Pick<Site, 'nodes' | 'trust'>): Resource[] {
     block(
       trustPaths.knownHosts,
       nodes.flatMap((node) =>
-        (node.facts.sshHostKeys ?? []).map((key) => `${namesOf(node).map(inKnownHosts(node)).join(',')} ${key}`),
+        (node.facts.sshHostKeys ?? []).map((key) => `${sshHostNames(node).map(inKnownHosts(node)).join(',')} ${key}`),
       ),
     ),
     block(trustPaths.config, [
       `Host ${names.join(' ')}`,
       `  IdentityFile ${trustPaths.key}`,
-      ...nodes.filter(({ port }) => port !== 22).flatMap((node) => [`Host ${namesOf(node).join(' ')}`, `  Port ${node.port}`]),
+      ...nodes
+        .filter(({ port }) => port !== 22)
+        .flatMap((node) => [`Host ${sshHostNames(node).join(' ')}`, `  Port ${node.port}`]),
     ]),
   ];
 }
 
 /** The names under which other nodes log in to a node. */
-const namesOf = ({ hostname, nodeAddress, address }: SiteNode): string[] => [...new Set([hostname, nodeAddress, address])];
+const sshHostNames = ({ hostname, nodeAddress, address }: SiteNode): string[] => [...new Set([hostname, nodeAddress, address])];
 
 const inKnownHosts =
   ({ port }: SiteNode) =>

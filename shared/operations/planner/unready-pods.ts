@@ -10,7 +10,7 @@ import type { AnswerTo, HostQuery } from '../queries.ts';
 import type { Master } from './drain.ts';
 import { kubectl } from '../../model/host-layout.ts';
 
-// What was broken before a run does not stop it, and is named.
+// Pods that were not Ready before a run cause a warning, but do not block the run.
 
 export const unreadyPodsQuery = ({ name: host, layout }: Master): HostQuery => ({
   host,
@@ -19,13 +19,13 @@ export const unreadyPodsQuery = ({ name: host, layout }: Master): HostQuery => (
 
 export interface UnreadyPods {
   readonly warnings: readonly Problem[];
-  /** The same steps, with health checks that do not wait for these pods. They do wait for the site's other pods in kube-system. */
+  /** Returns the steps with health checks that ignore these pods. The checks still wait for all other pods in kube-system. */
   readonly excusedIn: (steps: readonly StepDraft[]) => StepDraft[];
 }
 
 /**
- * The pods that are not Ready before a run.
- * @param isResumed those of the control plane, kube-proxy and the pod network are waited for then: the run itself may have broken them
+ * Finds the pods that are not Ready before a run.
+ * @param isResumed if true, control plane, kube-proxy and CNI pods are not ignored: the run itself may have broken them
  */
 export function unreadyPods(
   { spec, first }: Pick<FoundCluster, 'spec' | 'first'>,
@@ -43,29 +43,34 @@ export function unreadyPods(
     (pod) => !pod.isReady && !(isResumed && (isControlPlane(pod) || isNetwork(pod))),
   );
   const hasUnreadyDns = pods.some(({ namespace, owner }) => namespace === 'kube-system' && owner?.name === 'coredns');
-  const excused = (resource: Resource): Resource | [] => {
+  const ignoreUnreadyPods = (resource: Resource): Resource | [] => {
     if (resource.kind !== 'proof') return resource;
     const { proof } = resource;
     if (proof.name === 'dns-rolled-out' && hasUnreadyDns && !isResumed) return [];
-    // an application's own check is about what this run installs
+    // an application's own check covers what this run installs, so it stays strict
     if (proof.name !== 'rolled-out' && (proof.name !== 'system-pods-ready' || proof.of)) return resource;
-    const own = pods.filter(({ namespace }) => proof.namespaces.includes(namespace));
+    const podsInScope = pods.filter(({ namespace }) => proof.namespaces.includes(namespace));
     if (proof.name === 'system-pods-ready')
-      return answer.status === 0 ? { ...resource, proof: { ...proof, except: own.map(patternOf), only: undefined } } : resource;
-    if (own.length === 0) return resource;
-    const except = own.flatMap((pod) => (pod.owner?.kind === 'DaemonSet' && !isNetwork(pod) ? [pod.owner.name] : []));
+      return answer.status === 0
+        ? { ...resource, proof: { ...proof, except: podsInScope.map(toPodPattern), only: undefined } }
+        : resource;
+    if (podsInScope.length === 0) return resource;
+    const except = podsInScope.flatMap((pod) => (pod.owner?.kind === 'DaemonSet' && !isNetwork(pod) ? [pod.owner.name] : []));
     return { ...resource, proof: { ...proof, except } };
   };
-  const named = pods
+  const descriptions = pods
     .filter(({ state }) => state !== 'Terminating')
     .map(({ namespace, name, state }) => `${namespace}/${name} (${state})`);
   return {
-    warnings: named.length === 0 ? [] : [problem('cluster.unready-pods', { pods: named.slice(0, 20), count: named.length })],
-    excusedIn: (steps) => steps.map((step) => ({ ...step, resources: step.resources.flatMap(excused) })),
+    warnings:
+      descriptions.length === 0
+        ? []
+        : [problem('cluster.unready-pods', { pods: descriptions.slice(0, 20), count: descriptions.length })],
+    excusedIn: (steps) => steps.map((step) => ({ ...step, resources: step.resources.flatMap(ignoreUnreadyPods) })),
   };
 }
 
-function patternOf({ namespace, name, node, owner }: WorkloadPod): UnreadyPod {
+function toPodPattern({ namespace, name, node, owner }: WorkloadPod): UnreadyPod {
   if (owner === undefined || owner.kind === 'Node') return { namespace, prefix: name };
   // the Jobs of a CronJob are numbered
   const prefix = `${owner.kind === 'Job' ? owner.name.replace(/-\d+$/, '') : owner.name}-`;

@@ -17,8 +17,8 @@ import { reconcileEndpointHosts, verifyEndpointHosts } from './endpoint-hosts.ts
 import { barqueFiles } from '../../model/layout.ts';
 
 /**
- * The workloads that Barque has put into kube-system. The site's own may be broken for reasons that no run mends.
- * Undefined if the site's own pod network is there, whose names are not known.
+ * The workloads that Barque installs in kube-system. The user's own may be broken for reasons that no run can fix. Undefined with
+ * a user-provided CNI, whose workload names are unknown.
  */
 export function systemWorkloads({ network: { plugin } }: Site['spec']): string[] | undefined {
   const { namespaces, watching } = networkOf(plugin);
@@ -28,15 +28,15 @@ export function systemWorkloads({ network: { plugin } }: Site['spec']): string[]
 }
 
 /** Every system pod is Ready, except those on nodes that are offline. */
-export const systemPodsReady = ({ spec, nodes, away }: Pick<Site, 'spec' | 'nodes' | 'away'>): HealthCheck => ({
+export const systemPodsReady = ({ spec, nodes, away: unreachable }: Pick<Site, 'spec' | 'nodes' | 'away'>): HealthCheck => ({
   name: 'system-pods-ready',
   namespaces: ['kube-system', ...networkOf(spec.network.plugin).namespaces],
   only: systemWorkloads(spec),
   hosts: healthCheckHosts(nodes),
-  ...(away.length > 0 && { away: away.map(({ hostname }) => hostname) }),
+  ...(unreachable.length > 0 && { away: unreachable.map(({ hostname }) => hostname) }),
 });
 
-/** Where the nodes have certificates, and for how long each should be valid. */
+/** The certificate files on the nodes, with their expected validity. */
 const certificatePlaces = (site: Site): CertificatePlace[] =>
   placesOf(site).map(({ host, path, as, group }) => {
     const days = daysFor(group, site.spec.certificates);
@@ -44,14 +44,14 @@ const certificatePlaces = (site: Site): CertificatePlace[] =>
   });
 
 /**
- * The endpoint's own hosts or the customer's load balancer must pass TLS on, lead to API servers that are ready, and also lead a master to itself, which many cannot
- * (hairpin). Each master asks it so often that all are met. One that knows no health checks fails while a master is unreachable, so nobody asks then.
- * Nor does an apply that brings no new master.
+ * Checks that the endpoint's hosts or an external load balancer pass TLS through, route to ready API servers, and can route a
+ * master to itself (hairpin), which many cannot. Each master sends enough requests to hit every backend. The check is skipped
+ * while a master is unreachable, because a balancer without health checks would fail it, and in an apply that adds no master.
  */
-function balancerTests({ spec, masters, away, scope }: Site, needs: readonly string[]): StepDraft[] {
+function balancerChecks({ spec, masters, away: unreachable, scope }: Site, needs: readonly string[]): StepDraft[] {
   const { virtualService, balancer = virtualService?.address } = endpointOf(spec.endpoint);
-  const hasNew = scope.kind === 'create' || masters.some(({ name }) => scope.joining.has(name));
-  if (balancer === undefined || !hasNew || away.some(({ master }) => master)) return [];
+  const hasNewMaster = scope.kind === 'create' || masters.some(({ name }) => scope.joining.has(name));
+  if (balancer === undefined || !hasNewMaster || unreachable.some(({ master }) => master)) return [];
   const servers = new Array<string>(3 * masters.length).fill(`https://${balancer}:${spec.endpoint.port}`);
   const resources = [{ kind: 'proof', proof: { name: 'api-servers-ready', servers }, timeoutSeconds: 90 } as const];
   return masters.map((node) => ({
@@ -64,13 +64,13 @@ function balancerTests({ spec, masters, away, scope }: Site, needs: readonly str
   }));
 }
 
-/** Phase 14: the tests that the cluster works, run on the first master. */
+/** Phase 14: the health checks of the cluster, run on the first master. */
 export function verify(site: Site): StepDraft[] {
   const { spec, nodes, masters, first } = site;
   const { virtualAddress } = endpointOf(spec.endpoint);
   const { vxlanPort } = networkOf(spec.network.plugin);
   const joined = nodes.map((node) => stepId(core.kubelet, node));
-  const prove = (kind: StepKind, healthCheck: HealthCheck, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
+  const checkStep = (kind: StepKind, healthCheck: HealthCheck, needs: readonly string[], timeoutSeconds = 240): StepDraft => ({
     phase: 'verify',
     kind,
     node: first,
@@ -82,14 +82,14 @@ export function verify(site: Site): StepDraft[] {
   const spreadsDns = site.scope.kind === 'create' && nodes.length > 1;
   const ready = [stepId(healthChecks.nodesReady, first)];
   return [
-    prove(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
+    checkStep(healthChecks.nodesReady, { name: 'nodes-ready', nodes: healthCheckHosts(nodes) }, [
       ...joined,
       ...idsOf(endpoint(site).filter(({ node }) => node !== first)),
       ...idsOf(reconcileEndpointHosts(site)),
       ...idsOf(network(site)),
     ]),
-    prove(healthChecks.systemPodsReady, systemPodsReady(site), ready),
-    prove(
+    checkStep(healthChecks.systemPodsReady, systemPodsReady(site), ready),
+    checkStep(
       healthChecks.etcdHealth,
       { name: 'etcd-quorum', members: masters.length, pki: etcdClientPkiOf(spec, first.layout) },
       ready,
@@ -98,7 +98,7 @@ export function verify(site: Site): StepDraft[] {
     ...(virtualAddress === undefined
       ? []
       : [
-          prove(
+          checkStep(
             healthChecks.singleVip,
             { name: 'single-vip', address: virtualAddress, hosts: masters.map((m) => m.name) },
             ready,
@@ -106,10 +106,11 @@ export function verify(site: Site): StepDraft[] {
           ),
         ]),
     ...verifyEndpointHosts(site, ready),
-    ...balancerTests(site, ready),
-    // an earlier Barque made clusters on which some certificates are valid for a year, whatever the spec says: `certs list` shows them
+    ...balancerChecks(site, ready),
+    // in clusters from an earlier Barque version, some certificates are valid for a year regardless of the spec; `certs list`
+    // shows them
     ...(site.scope.kind === 'create'
-      ? [prove(healthChecks.certificateValidity, { name: 'certificate-validity', places: certificatePlaces(site) }, ready)]
+      ? [checkStep(healthChecks.certificateValidity, { name: 'certificate-validity', places: certificatePlaces(site) }, ready)]
       : []),
     ...registryOf(spec.registry).proofs(placeOf(site)),
     {

@@ -1,7 +1,7 @@
 import { quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A file that must not be there (join credentials after the join). */
+/** A path that must not exist, such as the join credential after the join. */
 export interface AbsentResource {
   readonly kind: 'absent';
   readonly path: string;

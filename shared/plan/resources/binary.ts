@@ -3,8 +3,8 @@ import type { ResourceKind } from './resource-kind.ts';
 import { blobFile } from './script.ts';
 
 /**
- * A program from the bundle, or another file that is too large for a `file`. `blob` is what is sent, `installed` the digest of
- * the file on the host.
+ * A binary from the bundle, or another file that is too large for a `file` resource. `blob` is what is transferred; `installed`
+ * is the digest of the file on the host.
  */
 export interface BinaryResource {
   readonly kind: 'binary';

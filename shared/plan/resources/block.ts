@@ -2,8 +2,8 @@ import { commandLine, quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A block of lines in a file that is not Barque's alone (/etc/hosts), between markers; the rest of the file is left as it is. Without
- * lines: no such block.
+ * A block of lines between markers in a shared file, such as /etc/hosts. The rest of the file is untouched. Empty `lines` remove
+ * the block.
  */
 export interface BlockResource {
   readonly kind: 'block';

@@ -2,25 +2,28 @@ import { commandLine, quoted } from '../../model/text/shell-words.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** What a host gets rid of when it leaves a cluster. What each takes and does, node/helper/clean.sh says. */
+/**
+ * The kinds of leftovers that are cleaned from a host when it is removed from a cluster. node/helper/clean.sh documents each kind
+ * and its arguments.
+ */
 export type Leftovers =
   'pods' | 'mounts' | 'tree' | 'cards' | 'routes' | 'rules' | 'firewall' | 'files' | 'settings' | 'swap' | 'lines';
 
-/** Something that a cluster has left on a host, and that must be removed. */
+/** Leftovers of a cluster that must be removed from a host. */
 export interface ClearedResource {
   readonly kind: 'cleared';
   readonly what: Leftovers;
-  /** Which ones: the directory of mounts, or the names of NICs. */
+  /** The arguments, such as the parent directory of mounts or the names of NICs. */
   readonly of: readonly string[];
 }
 
-const kept = `${barqueFiles.state}/before/kept`;
+const backupDirectory = `${barqueFiles.state}/before/kept`;
 
-/** The commands for a person. They lack the checks of the node helper, which looks for mounts and for changes by others. */
-const byHand: Readonly<Record<Leftovers, (of: readonly string[]) => string>> = {
+/** The manual commands for the runbook. They omit the node helper's checks for mounts and for third-party changes. */
+const manualCommands: Readonly<Record<Leftovers, (of: readonly string[]) => string>> = {
   pods: ([socket = '']) => `crictl --runtime-endpoint ${quoted(`unix://${socket}`)} rmp --all --force`,
-  mounts: ([below = '']) =>
-    `grep -o ${quoted(` ${below}/[^ ]*`)} /proc/self/mounts | sort -r | while read -r mounted; do umount "$mounted"; done`,
+  mounts: ([parent = '']) =>
+    `grep -o ${quoted(` ${parent}/[^ ]*`)} /proc/self/mounts | sort -r | while read -r mounted; do umount "$mounted"; done`,
   tree: ([path = '', ...names]) =>
     names.length === 0
       ? `rm -rf --one-file-system ${quoted(path)}`
@@ -29,11 +32,11 @@ const byHand: Readonly<Record<Leftovers, (of: readonly string[]) => string>> = {
   routes: ([subnet = '']) => `ip -4 route flush root ${quoted(subnet)}`,
   rules: ([prefixes = '']) => `iptables-save | grep -vE ${quoted(prefixes)} | iptables-restore`,
   firewall: ([script = '']) => `: >${quoted(script.replace(/[^/]*$/, 'rules'))}\nsh ${quoted(script)}`,
-  files: () => `cp -a ${quoted(`${kept}/.`)} /`,
+  files: () => `cp -a ${quoted(`${backupDirectory}/.`)} /`,
   settings: () => 'sysctl --system',
-  swap: ([mark = '']) => `sed -i ${commandLine([`s/^${mark}//`])} /etc/fstab\nswapon -a`,
-  lines: ([mark = '', ...files]) =>
-    files.map((file) => `[ ! -f ${quoted(file)} ] || sed -i ${commandLine([`s/^${mark}//`, file])}`).join('\n'),
+  swap: ([marker = '']) => `sed -i ${commandLine([`s/^${marker}//`])} /etc/fstab\nswapon -a`,
+  lines: ([marker = '', ...files]) =>
+    files.map((file) => `[ ! -f ${quoted(file)} ] || sed -i ${commandLine([`s/^${marker}//`, file])}`).join('\n'),
 };
 
 export const cleared: ResourceKind<ClearedResource> = {
@@ -41,9 +44,9 @@ export const cleared: ResourceKind<ClearedResource> = {
   words: { en: 'removal of', zh: '清除' },
   line: ({ what, of }) => `nothing left of ${[what, ...of].join(' ')}`,
   does: {
-    en: 'ends what a cluster has left, and puts back what was there before',
+    en: 'removes the leftovers of a cluster, and restores the original files and settings',
     zh: '清除集群留下的内容，并恢复原有的文件与设置',
   },
   chinese: { left: '残留', nothing: '无' },
-  shell: ({ what, of }) => byHand[what](of),
+  shell: ({ what, of }) => manualCommands[what](of),
 };

@@ -3,32 +3,31 @@ import { file, type FileResource } from './file.ts';
 import type { ResourceKind } from './resource-kind.ts';
 import { valuesIn } from './script.ts';
 
-/**
- * A supervised command: it survives the connection, and only one with this `unit` runs on a host at a time.
- * `done` is read-only; its work is there already when that exits 0 and prints a line that is `donePrints` (if given).
- * Where an earlier attempt of it was cut off, the first of `again` that fits is run instead of `argv`. `inputs` are put in place before it runs and
- * removed when it has succeeded; a command whose work is done needs none of them. Where it fails, `tells` are read-only commands whose
- * output says why: what it waited for speaks elsewhere. One that is `irreversible` and ended in success is not run again, however long its
- * work does not show. It is run again where one of the files in `watch` changes, if `done` then says that there is something to do.
- * `passing` tells a failure that passes by itself.
- */
+/** A supervised command: it survives a lost connection, and only one command per `unit` runs on a host at a time. */
 export interface CommandResource {
   readonly kind: 'command';
   readonly unit: string;
   readonly argv: readonly string[];
+  /** After an interrupted attempt, the first matching entry runs instead of `argv`. */
   readonly again?: readonly ResumeCommand[];
+  /** A read-only check. The work is done if it exits 0 and, with `donePrints`, prints that line. */
   readonly done: readonly string[];
   readonly donePrints?: string;
+  /** When one of these files changes, the command runs again unless `done` passes. */
   readonly watch?: readonly string[];
   readonly guard?: Guard;
+  /** Files that are written before the command runs and removed once it succeeds. They are not needed if `done` passes. */
   readonly inputs?: readonly FileResource[];
+  /** Read-only commands that collect diagnostics after a failure, since the cause is often logged elsewhere. */
   readonly tells?: readonly (readonly string[])[];
+  /** Recognises a transient failure, which is retried. */
   readonly passing?: TransientFailure;
   readonly timeoutSeconds: number;
+  /** An `irreversible` command that succeeded never runs again, even if `done` keeps failing. */
   readonly undo: 'irreversible' | 'none-needed';
 }
 
-/** If the output of a failed attempt has this text, the command is run again after a pause, at most so many `times`. */
+/** If the output of a failed attempt contains `text`, the command is retried after a pause, at most `times` times. */
 export interface TransientFailure {
   readonly text: string;
   readonly times: number;
@@ -36,8 +35,8 @@ export interface TransientFailure {
 }
 
 /**
- * What is asked on the host in the request that starts a command: it is not started where `absent` is there or, on the first attempt, where
- * the read-only `silent` prints anything or fails.
+ * Preconditions that the host checks in the same request that starts the command. It does not start if the path `absent` exists
+ * or, on the first attempt, if the read-only command `silent` prints anything or fails.
  */
 export interface Guard {
   readonly absent: string;
@@ -45,8 +44,8 @@ export interface Guard {
 }
 
 /**
- * How a command goes on after an attempt that was cut off: fits where the read-only `when` exits 0, or always without one. If the entry
- * without a condition fails and another one fits by then, the command is run once more.
+ * The command to run after an interrupted attempt. An entry matches if its read-only `when` exits 0, or always if it has none. If
+ * the unconditional entry fails and another one matches by then, the command is run once more.
  */
 export interface ResumeCommand {
   readonly when?: readonly string[];

@@ -4,8 +4,8 @@ import { barqueLayout } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A cordoned Kubernetes node whose pods were evicted, except its own (DaemonSets, static pods). As with kubectl, a successor that
- * tolerates the cordon may be on it again.
+ * A cordoned node whose pods were evicted, except DaemonSet and static pods. As with kubectl, a replacement pod that tolerates
+ * the cordon may be scheduled on it again.
  */
 export interface DrainedResource {
   readonly kind: 'drained';
@@ -13,14 +13,14 @@ export interface DrainedResource {
   readonly node: string;
   /** Whether pods without a controller may be lost. */
   readonly losesPods: boolean;
-  /** Whether the host is lost: its pods count as ended, and their volumes can be used elsewhere. */
+  /** Whether the host is permanently down: its pods count as terminated, and their volumes can be attached elsewhere. */
   readonly isOff: boolean;
-  /** Whether it first notes how available the node's workloads are, for the health check `workloads-available`. */
+  /** Whether to first record the availability of the node's workloads, for the `workloads-available` health check. */
   readonly notesWorkloads?: boolean;
   readonly timeoutSeconds: number;
 }
 
-/** Evicts the pods of a node, with a time limit in seconds. Their files on its disk (emptyDir) are lost. */
+/** Evicts the pods of a node, with a timeout in seconds. Their emptyDir data is lost. */
 export const drainCommand = (
   layout: HostLayout,
   { node, losesPods }: DrainedResource,
@@ -35,8 +35,8 @@ export const drainCommand = (
   );
 
 /**
- * Moves one of CoreDNS's pods off a node, and waits for its successor. kubeadm gives CoreDNS no disruption budget, so a drain would evict
- * all of them at once.
+ * Moves one CoreDNS pod off a node and waits for its replacement. kubeadm gives CoreDNS no PodDisruptionBudget, so a drain would
+ * evict all its pods at once.
  */
 export const dnsMoveCommands = (layout: HostLayout, pod: string, seconds: number): (readonly string[])[] => [
   adminKubectl(layout, '-n', 'kube-system', 'delete', `--timeout=${seconds}s`, '--', `pod/${pod}`),
@@ -44,7 +44,7 @@ export const dnsMoveCommands = (layout: HostLayout, pod: string, seconds: number
 ];
 
 /**
- * Marks a node as off, so that its pods are deleted without its kubelet and their volumes can be mounted elsewhere.
+ * Taints a node as out of service, so that its pods are deleted without its kubelet and their volumes can be mounted elsewhere.
  * https://kubernetes.io/docs/concepts/cluster-administration/node-shutdown/#non-graceful-node-shutdown
  */
 export const outOfServiceCommand = (layout: HostLayout, { node }: DrainedResource): readonly string[] =>
@@ -52,10 +52,10 @@ export const outOfServiceCommand = (layout: HostLayout, { node }: DrainedResourc
 
 export const drained: ResourceKind<DrainedResource> = {
   about: ({ node }) => node,
-  words: { en: 'moving of the pods of', zh: '排空节点' },
+  words: { en: 'drain of', zh: '排空节点' },
   line: ({ node }) => `no pods on ${node} but its own`,
   does: { en: 'moves pods to other nodes', zh: '将 Pod 迁移到其他节点' },
-  undone: { en: 'kubectl uncordon lets the node have pods again.', zh: '执行 kubectl uncordon 后节点可再次运行 Pod。' },
+  undone: { en: 'kubectl uncordon makes the node schedulable again.', zh: '执行 kubectl uncordon 后节点可再次运行 Pod。' },
   chinese: { pods: 'Pod', 'new pods': '新的 Pod', refused: '拒绝', accepted: '接受' },
   shell: (resource) =>
     [

@@ -4,12 +4,12 @@ import { type EtcdClientPki, etcdctl } from './health-check.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * An entry in etcd's list of members. It is changed through the member on this host, which must be another one. A change that
- * would put the majority at risk waits.
- * - `unstarted`: a learner that has never run, for a host without data. If the member had run and lost its data, it is removed
- *   and added again.
+ * An entry in etcd's member list. It is changed through the member on this host, which must be a different one. A change that
+ * would endanger the quorum waits.
+ * - `unstarted`: a learner that has never run, for a host without data. A member that has run and lost its data is removed and
+ *   added again.
  * - `listed`: it is in the list, whether it has run or not.
- * - `voter`: it takes part in votes. A learner is promoted once it has the data of the others.
+ * - `voter`: it is a voting member. A learner is promoted once it has caught up.
  * - `absent`: it is not in the list.
  */
 export interface EtcdMemberResource {
@@ -24,9 +24,9 @@ export const etcdMember: ResourceKind<EtcdMemberResource> = {
   about: ({ member }) => member.name,
   words: { en: 'etcd member', zh: 'etcd 成员' },
   line: ({ member, wanted }) => `etcd member ${member.name} ${wanted}`,
-  does: { en: 'changes who is a member of etcd', zh: '更改 etcd 成员' },
+  does: { en: 'changes etcd membership', zh: '更改 etcd 成员' },
   undone: {
-    en: 'etcdctl member remove, on another master, for a member that was added; one that was removed joins anew.',
+    en: 'etcdctl member remove, on another master, for a member that was added; a removed member has to join again.',
     zh: '对新加入的成员，在另一台 master 上执行 etcdctl member remove；已移除的成员需重新加入。',
   },
   chinese: {
@@ -39,11 +39,11 @@ export const etcdMember: ResourceKind<EtcdMemberResource> = {
     'not known': '未知',
   },
   shell: ({ member, wanted, pki }) => {
-    const ask = `${etcdctl(pki)} member`;
+    const memberCommand = `${etcdctl(pki)} member`;
     const url = etcdPeerUrl(member.address);
     if (wanted === 'listed' || wanted === 'unstarted')
-      return `${ask} add ${commandLine([member.name, `--peer-urls=${url}`, '--learner'])}`;
-    const id = `$(${ask} list | awk -F ', ' ${quoted(`$4 == "${url}" { print $1 }`)})`;
-    return `${ask} ${wanted === 'voter' ? 'promote' : 'remove'} "${id}"`;
+      return `${memberCommand} add ${commandLine([member.name, `--peer-urls=${url}`, '--learner'])}`;
+    const id = `$(${memberCommand} list | awk -F ', ' ${quoted(`$4 == "${url}" { print $1 }`)})`;
+    return `${memberCommand} ${wanted === 'voter' ? 'promote' : 'remove'} "${id}"`;
   },
 };

@@ -3,7 +3,7 @@ import { quoted } from '../../model/text/shell-words.ts';
 import type { HealthCheckResource } from './health-check.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** The faults that heal by a timer, in the order of their injection. */
+/** The faults that a timer reverts, in injection order. */
 export const timedFaults = [
   'api-server',
   'etcd-member',
@@ -36,13 +36,13 @@ export function faultName(name: string, language: Language): string {
   return known === undefined ? name : faultWords[known][language];
 }
 
-/** A fault that is injected, measured until it has healed, and leaves nothing. */
+/** A fault that is injected, measured until the cluster has recovered, and leaves no trace. */
 export interface FaultResource {
   readonly kind: 'fault';
   readonly fault: FaultName;
-  /** The hosts that it may hit. Which one has the VIP or leads etcd is known only when its turn comes. */
+  /** The candidate hosts. The VIP holder and the etcd leader are known only at injection time. */
   readonly hosts: readonly string[];
-  /** They pass before the fault, and again before the measurement ends. */
+  /** These checks must pass before the fault, and again before the measurement ends. */
   readonly healthChecks: readonly HealthCheckResource[];
 }
 

@@ -3,7 +3,7 @@ import { quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 import { printed, valuesIn } from './script.ts';
 
-/** A file with this content and mode, owned by root; with `unlessPresent`, a file that is there already is somebody else's to keep. */
+/** A file with this content and mode, owned by root. With `unlessPresent`, an existing file is left unchanged. */
 export interface FileResource {
   readonly kind: 'file';
   readonly path: string;
@@ -24,7 +24,7 @@ export const file: ResourceKind<FileResource> = {
   chinese: { 'another secret': '其他机密', 'the secret': '该机密' },
   values: ({ content }) => valuesIn(content),
   shell: ({ path, mode, content, unlessPresent }) => {
-    // a mode that lets others read is not for what is secret, whatever the plan says
+    // a secret is never readable by group or others, whatever mode the plan has
     const put = `${printed(content)} | put ${(holdsSecret(content) ? mode & 0o700 : mode).toString(8)} ${quoted(path)}`;
     return unlessPresent ? `if [ ! -e ${quoted(path)} ]; then\n${put}\nfi` : put;
   },

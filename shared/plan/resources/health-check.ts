@@ -4,24 +4,25 @@ import { commandLine, quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A health check of the whole cluster, read-only but for `pod-network`, which runs pods and removes them, and for `stands-aside`,
- * `follows`, `dns-spread`, `etcd-compacted` and `etcd-disarmed`, which establish what they check: it holds while a step is at work, and is nothing that should stand.
+ * A cluster health check. It has to pass while its step runs, and is not a persistent state. It is read-only, except for
+ * `pod-network`, which runs temporary pods, and `stands-aside`, `follows`, `dns-spread`, `etcd-compacted` and `etcd-disarmed`,
+ * which bring about the state that they check.
  */
 export interface HealthCheckResource {
   readonly kind: 'proof';
   readonly proof: HealthCheck;
   readonly timeoutSeconds: number;
-  /** It is not waited for while the etcd member that this reaches reports NOSPACE. */
+  /** The check is skipped while the etcd member reached with these credentials reports NOSPACE. */
   readonly unlessNospace?: EtcdClientPki;
 }
 
 export type HealthCheck =
   | { readonly name: 'etcd-quorum'; readonly members: number; readonly pki: EtcdClientPki; readonly despiteNospace?: true }
-  /** Every member has discarded the revisions before the present one. */
+  /** Every member is compacted to the current revision. */
   | { readonly name: 'etcd-compacted'; readonly pki: EtcdClientPki; readonly onlyIfNospace?: true }
   /** etcd has no alarm. NOSPACE is disarmed if every database fits the quota, in bytes, or if that is unknown. */
   | { readonly name: 'etcd-disarmed'; readonly pki: EtcdClientPki; readonly quota?: number }
-  /** Nothing keeps etcd from taking this member: every one that votes is there, and no other is joining. Asked on the master `asked`. */
+  /** etcd can accept this member: all voting members are up, and no other is joining. `asked` is the master to query. */
   | {
       readonly name: 'etcd-takes-member';
       readonly asked: string;
@@ -33,23 +34,23 @@ export type HealthCheck =
   | {
       readonly name: 'system-pods-ready';
       readonly namespaces: readonly string[];
-      /** Host names of nodes that are unreachable: nothing is expected of their pods. */
+      /** Host names of unreachable nodes, whose pods are ignored. */
       readonly away?: readonly string[];
-      /** The names of Deployments and the like: nothing is expected of other pods. */
+      /** If set, only the pods of these workloads (Deployments and the like) are checked. */
       readonly of?: readonly string[];
       /** On these hosts, a pod counts as Ready only if the containers that its status names still run. */
       readonly hosts?: readonly HealthCheckHost[];
       readonly except?: readonly UnreadyPod[];
-      /** In kube-system, nothing is expected but of static pods and of the workloads with these names. */
+      /** In kube-system, only static pods and the workloads with these names are checked. */
       readonly only?: readonly string[] | undefined;
     }
   /** Every node has the latest pods of all DaemonSets in these namespaces. */
   | {
       readonly name: 'rolled-out';
       readonly namespaces: readonly string[];
-      /** The names of DaemonSets of which nothing is expected. */
+      /** The names of DaemonSets to ignore. */
       readonly except?: readonly string[];
-      /** In kube-system, nothing is expected of other DaemonSets. */
+      /** In kube-system, only these DaemonSets are checked. */
       readonly only?: readonly string[] | undefined;
     }
   /** The workloads that were evicted from this Kubernetes node have as many Ready pods as before its drain. */
@@ -61,11 +62,11 @@ export type HealthCheck =
     }
   /** If all DNS pods are on one node, one of them is deleted, so that the scheduler may choose another node. */
   | { readonly name: 'dns-spread' }
-  /** The health check of `barque status` finds nothing but advice. What may pass is waited for, except on these hosts. */
+  /** `barque status` reports only advisory findings. Transient findings are waited out, except on the `excused` hosts. */
   | { readonly name: 'cluster-healthy'; readonly excused: readonly string[] }
   /** All DNS pods are of the latest version of their Deployment, and available. */
   | { readonly name: 'dns-rolled-out' }
-  /** No DNS pod is still starting or ending. */
+  /** No DNS pod is starting or terminating. */
   | { readonly name: 'dns-settled' }
   | { readonly name: 'single-vip'; readonly address: string; readonly hosts: readonly string[] }
   /** On each of these LVS directors, the virtual service forwards to all of these masters. */
@@ -80,8 +81,8 @@ export type HealthCheck =
   /** These servers (URLs) on the loopback address answer at /healthz. Their certificates are self-signed. */
   | { readonly name: 'components-healthy'; readonly servers: readonly string[] }
   /**
-   * This master does not hold the endpoint's address. Keepalived's check fails until the time that the file `until` has, which is that in
-   * `seconds`; that of a cluster made by an earlier Barque while the file `marker` is there.
+   * This master has released the VIP. Keepalived's check fails until the time in the file `until`, which is set `seconds` ahead.
+   * In a cluster created by an earlier Barque version, it fails while the file `marker` exists.
    */
   | {
       readonly name: 'stands-aside';
@@ -90,29 +91,29 @@ export type HealthCheck =
       readonly marker: string;
       readonly address: string;
     }
-  /** These static pods, of the Kubernetes node `node`, run no more on this host. */
+  /** These static pods of the Kubernetes node `node` have stopped on this host. */
   | { readonly name: 'ended'; readonly node: string; readonly components: readonly string[] }
-  /** Every member of etcd has the same data. */
+  /** All etcd members have the same data. */
   | { readonly name: 'etcd-agrees'; readonly pki: EtcdClientPki }
   /**
-   * A member of etcd of its own, started with these options on this host at port 22379 for as long as the health check takes, has the namespace
-   * kube-system with that uid.
+   * A temporary etcd member, started on this host with these options at port 22379 for the duration of the check, serves the
+   * kube-system namespace with the expected uid.
    */
   | {
       readonly name: 'snapshot-serves';
-      /** The pod of a stacked member. Its program is used, because the host has none. */
+      /** The pod of a stacked member. Its etcd binary is used, because the host has none. */
       readonly pod?: string;
       readonly options: readonly string[];
       readonly pki: EtcdClientPki;
       readonly kubeSystem?: string;
-      /** After this time the temporary member ends by itself. */
+      /** The temporary member exits after this time. */
       readonly seconds: number;
     }
-  /** This master's member of etcd does not lead. */
+  /** This master's etcd member is a follower. */
   | { readonly name: 'follows'; readonly pki: EtcdClientPki }
   /** Every certificate on these hosts is valid for as long as the spec says. */
   | { readonly name: 'certificate-validity'; readonly places: readonly CertificatePlace[] }
-  /** A server identifies itself with exactly this certificate, the only one that the read-only `query` trusts. */
+  /** A server presents exactly this certificate, the only one that the read-only `query` trusts. */
   | { readonly name: 'serves'; readonly certificate: string; readonly query: readonly string[] }
   | {
       readonly name: 'pod-network';
@@ -123,12 +124,15 @@ export type HealthCheck =
       readonly vxlanPort?: number;
     };
 
-/** A pod that was not Ready before the run. One pod that fits need not be Ready: a drain gives it another name. */
+/**
+ * A pod that was not Ready before the run. It is a pattern, because a drain replaces the pod under a new name; one matching pod
+ * may be not Ready.
+ */
 export interface UnreadyPod {
   readonly namespace: string;
-  /** What the names of its controller's pods begin with. */
+  /** The name prefix of its controller's pods. */
   readonly prefix: string;
-  /** The node that it is bound to, if it is of a DaemonSet or static. */
+  /** The node that it is bound to, for a DaemonSet or static pod. */
   readonly node?: string;
 }
 
@@ -138,7 +142,7 @@ export interface HealthCheckHost {
   readonly hostname: string;
 }
 
-/** Only the names of these nodes. */
+/** Reduces nodes to their names. */
 export const healthCheckHosts = (nodes: readonly HealthCheckHost[]): HealthCheckHost[] =>
   nodes.map(({ name, hostname }) => ({ name, hostname }));
 
@@ -147,11 +151,11 @@ export interface CertificatePlace {
   readonly host: string;
   readonly path: string;
   readonly as: 'pem' | 'kubeconfig';
-  /** For how many days it should be valid; absent where any validity is right. */
+  /** The expected validity in days; absent if any validity is accepted. */
   readonly days?: number;
 }
 
-/** Paths on the host of what etcdctl needs to speak to etcd. */
+/** The paths of etcdctl's TLS files on the host. */
 export interface EtcdClientPki {
   readonly ca: string;
   readonly certificate: string;
@@ -159,12 +163,12 @@ export interface EtcdClientPki {
 }
 
 const kubectl = `kubectl --kubeconfig ${layout.adminConf}`;
-/** etcdctl as a person types it on a master. */
+/** The etcdctl command line for manual use on a master. */
 export const etcdctl = ({ ca, certificate, key }: EtcdClientPki): string =>
   `etcdctl --endpoints https://127.0.0.1:2379 ${commandLine(['--cacert', ca, '--cert', certificate, '--key', key])}`;
 
-/** Health checks change nothing: what a person looks at. */
-function lookAt(healthCheck: HealthCheck): string {
+/** The command that performs a health check manually, for the runbook. */
+function manualCommand(healthCheck: HealthCheck): string {
   switch (healthCheck.name) {
     case 'etcd-quorum':
       return `${etcdctl(healthCheck.pki)} endpoint health --cluster`;
@@ -208,9 +212,9 @@ function lookAt(healthCheck: HealthCheck): string {
 export const healthCheck: ResourceKind<HealthCheckResource> = {
   about: (resource) => resource.proof.name,
   words: { en: 'proof', zh: '验证' },
-  // the step's title says what is proven
-  does: { en: () => 'proves that it works', zh: () => '验证可用' },
+  // the step's title says what is verified
+  does: { en: () => 'verifies that it works', zh: () => '验证可用' },
   isTest: true,
   chinese: { proof: '验证', 'not proven in this run': '本次运行尚未验证', proven: '通过' },
-  shell: (resource) => lookAt(resource.proof),
+  shell: (resource) => manualCommand(resource.proof),
 };

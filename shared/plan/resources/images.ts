@@ -11,16 +11,16 @@ export interface ImagesResource {
 }
 
 /** The total number of images in resources with names such as `(3)` and `(1)`. */
-const countOf = (things: readonly string[]): number =>
-  things.reduce((sum, count) => sum + Number(/\d+/.exec(count)?.[0] ?? 0), 0);
+const countImages = (names: readonly string[]): number =>
+  names.reduce((sum, count) => sum + Number(/\d+/.exec(count)?.[0] ?? 0), 0);
 
 export const images: ResourceKind<ImagesResource> = {
   about: (resource) => `(${resource.images.length})`,
   words: { en: 'images', zh: '镜像' },
   line: (resource) => `images ${resource.images.map((image) => image.name).join(' ')}`,
   does: {
-    en: (things) => `imports ${countOf(things)} image${countOf(things) === 1 ? '' : 's'} into containerd`,
-    zh: (things) => `将 ${countOf(things)} 个镜像导入 containerd`,
+    en: (names) => `imports ${countImages(names)} image${countImages(names) === 1 ? '' : 's'} into containerd`,
+    zh: (names) => `将 ${countImages(names)} 个镜像导入 containerd`,
   },
   undone: { en: "The images go with containerd's directory.", zh: '镜像随 containerd 的目录一并删除。' },
   chinese: { pinned: '已固定', unpinned: '未固定' },

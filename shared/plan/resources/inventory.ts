@@ -2,13 +2,16 @@ import { comment } from '../../model/text/shell-words.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A note on the host of what directories hold before the cluster first uses them. Cleaning the host never deletes that. */
+/**
+ * A list, stored on the host, of what the directories contain before the cluster first uses them. Cleaning the host never deletes
+ * those entries.
+ */
 export interface InventoryResource {
   readonly kind: 'inventory';
   readonly directories: readonly string[];
 }
 
-/** The file that lists the directories that were noted. */
+/** The file that lists the inventoried directories. */
 export const inventoried = `${barqueFiles.state}/before/inventoried`;
 
 export const inventory: ResourceKind<InventoryResource> = {

@@ -8,5 +8,5 @@ export const kinds: { readonly [K in KindName]: ResourceKind<ResourceOf<K>> } = 
 export const kindOf = <K extends KindName>(resource: ResourceOf<K>): ResourceKind<ResourceOf<K>> => kinds[resource.kind];
 
 const isKind = (name: string): name is KindName => Object.hasOwn(kinds, name);
-/** The kind with that name, for texts that do not depend on a resource. Undefined if this version does not know it. */
+/** Looks up a kind by name, for messages that need no resource. Returns undefined if this version does not know it. */
 export const kindNamed = (name: string): ResourceKind<never> | undefined => (isKind(name) ? kinds[name] : undefined);

@@ -9,7 +9,10 @@ export interface Taint {
   readonly effect: string;
 }
 
-/** Labels and taints of a node in Kubernetes: these it has, and those of `unwanted` it does not. All others stay as they are. */
+/**
+ * The labels and taints that a Kubernetes node must have, and the `unwanted` ones that it must not have. All others are left
+ * unchanged.
+ */
 export interface LabelsResource {
   readonly kind: 'labels';
   /** The Kubernetes node name. */
@@ -54,7 +57,7 @@ export const labels: ResourceKind<LabelsResource> = {
     zh: '用 kubectl label 和 kubectl taint 恢复原有的标签与污点。',
   },
   chinese: { node: '节点', 'no answer': '无应答', 'an answer': '应答' },
-  // a taint that is not there cannot be removed, and need not be
+  // removing an absent taint fails, which is harmless
   shell: (resource) =>
     [labelArguments(resource), taintArguments(resource)]
       .flatMap((args) => (args ? [`kubectl --kubeconfig ${layout.adminConf} ${commandLine(args)} || true`] : []))

@@ -1,7 +1,7 @@
 import { commandLine, quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A symbolic link; with `unlessPresent`, whatever else stands there is left alone. */
+/** A symbolic link. With `unlessPresent`, anything that exists at the path is left unchanged. */
 export interface LinkResource {
   readonly kind: 'link';
   readonly path: string;

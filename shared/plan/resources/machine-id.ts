@@ -8,9 +8,12 @@ export interface MachineIdResource {
 }
 
 export const machineIdFile = '/etc/machine-id';
-/** A link to it on most systems, but a copy on some. */
+/** A symlink to /etc/machine-id on most systems, but a copy on some. */
 export const dbusIdFile = '/var/lib/dbus/machine-id';
-/** udev makes MAC addresses of new NICs from the id that it has read, and journalctl finds only logs that are kept under the present one. */
+/**
+ * udev derives the MAC addresses of new NICs from the id that it read at start, and journalctl finds only logs stored under the
+ * current id.
+ */
 export const readIdAgain = ['systemctl', 'try-restart', 'systemd-udevd.service', 'systemd-journald.service'];
 
 export const machineId: ResourceKind<MachineIdResource> = {

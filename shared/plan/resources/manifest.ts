@@ -3,7 +3,9 @@ import { quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 import { printed } from './script.ts';
 
-/** Kubernetes objects, applied server-side from a file on a master; an annotation with the file's digest says that they stand. */
+/**
+ * Kubernetes objects, applied server-side from a file on a master. An annotation with the file's digest marks them as up to date.
+ */
 export interface ManifestResource {
   readonly kind: 'manifest';
   readonly path: string;

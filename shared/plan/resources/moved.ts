@@ -1,10 +1,7 @@
 import { commandLine, quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/**
- * Moves what is at `from` to `to`, in the same file system. If nothing is at `from`, or something is at `to` already, nothing is
- * moved.
- */
+/** Moves `from` to `to` within one file system. It does nothing if `from` is missing or `to` exists. */
 export interface MovedResource {
   readonly kind: 'moved';
   readonly from: string;

@@ -1,7 +1,7 @@
 import { commandLine } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A supervised command that does not run any more. It is stopped with all processes that it started. */
+/** A supervised command that must not be running. It is stopped with all its child processes. */
 export interface NoCommandResource {
   readonly kind: 'no-command';
   readonly unit: string;
@@ -9,7 +9,7 @@ export interface NoCommandResource {
 
 export const noCommand: ResourceKind<NoCommandResource> = {
   about: ({ unit }) => unit,
-  words: { en: 'end of command', zh: '终止命令' },
+  words: { en: 'stop of command', zh: '终止命令' },
   does: { en: 'stops commands that Barque started', zh: '终止 Barque 启动的命令' },
   shell: ({ unit }) => `${commandLine(['systemctl', 'stop', `barque-${unit}.service`])} 2>/dev/null || true`,
 };

@@ -3,12 +3,12 @@ import type { ResourceKind } from './resource-kind.ts';
 import type { ContainersOf } from './restarted.ts';
 
 /**
- * No container of Kubernetes runs on this host. Each is ended as its pod wants it, by its signal and in its time. The kubelet must have
- * stopped before: it would start them again, as it does once it is started.
+ * No Kubernetes container runs on this host. Each is stopped with its own stop signal and grace period. The kubelet must be
+ * stopped first, because it restarts them whenever it runs.
  */
 export interface NoContainersResource {
   readonly kind: 'no-containers';
-  /** These may go on. */
+  /** Containers that may keep running. */
   readonly but: readonly ContainersOf[];
 }
 
@@ -16,9 +16,9 @@ const exceptions = ({ but }: NoContainersResource): string =>
   but.length === 0 ? '' : ` but those of ${but.map(({ namespace, container }) => container ?? namespace).join(', ')}`;
 
 export const noContainers: ResourceKind<NoContainersResource> = {
-  words: { en: 'end of containers', zh: '停止容器' },
+  words: { en: 'stop of containers', zh: '停止容器' },
   line: (resource) => `no containers run${exceptions(resource)}`,
-  does: { en: 'ends containers', zh: '停止容器' },
+  does: { en: 'stops containers', zh: '停止容器' },
   undone: { en: 'systemctl start kubelet starts them again.', zh: '执行 systemctl start kubelet 会重新启动它们。' },
   chinese: { containers: '容器', 'not known': '未知', none: '无' },
   shell: (resource) => comment(`end all containers${exceptions(resource)}`),

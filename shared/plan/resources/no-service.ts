@@ -2,7 +2,7 @@ import { unitPath } from '../../model/layout.ts';
 import { quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A unit of Barque's that must not be there: stopped, not started with the host, its file gone. */
+/** A Barque unit that must not exist: it is stopped and disabled, and its unit file is removed. */
 export interface NoServiceResource {
   readonly kind: 'no-service';
   readonly unit: string;
@@ -10,7 +10,7 @@ export interface NoServiceResource {
 
 export const noService: ResourceKind<NoServiceResource> = {
   about: ({ unit }) => unit,
-  words: { en: 'end of service', zh: '停用服务' },
+  words: { en: 'removal of service', zh: '停用服务' },
   line: ({ unit }) => `service ${unit} stopped and removed`,
   does: { en: 'stops services and removes their units', zh: '停止服务并删除其单元文件' },
   undone: {

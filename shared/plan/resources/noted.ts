@@ -2,16 +2,14 @@ import { commandLine, quoted } from '../../model/text/shell-words.ts';
 import { barqueFiles } from '../../model/layout.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/**
- * The values of kernel settings before Barque first changed them. They are recorded on the host, so that they can be restored.
- */
+/** The original values of sysctls, saved on the host before Barque first changes them, so that they can be restored. */
 export interface NotedResource {
   readonly kind: 'noted';
   /** The names, as in sysctl(8). */
   readonly settings: readonly string[];
 }
 
-/** The file with the recorded kernel settings, one line each: `net/ipv4/ip_forward 0`. */
+/** The file with the saved sysctls, one per line: `net/ipv4/ip_forward 0`. */
 export const notedSettings = `${barqueFiles.state}/before/settings`;
 
 export const noted: ResourceKind<NotedResource> = {

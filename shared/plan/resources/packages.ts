@@ -3,8 +3,8 @@ import type { ResourceKind } from './resource-kind.ts';
 import { blobFile } from './script.ts';
 
 /**
- * Packages of the host's system, from files of the bundle and without any repository: `names` are to be installed, `files` are these
- * and all that they need. What is installed in any version is left alone.
+ * OS packages, installed from bundle files without a repository. `names` are the requested packages; `files` include their
+ * dependencies. A package that is installed in any version is left unchanged.
  */
 export interface PackagesResource {
   readonly kind: 'packages';

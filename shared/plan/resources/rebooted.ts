@@ -1,6 +1,6 @@
 import type { ResourceKind } from './resource-kind.ts';
 
-/** The host has booted since the file `requested` was written. `pending` is a file in memory, which a boot removes. */
+/** The host has booted since the file `requested` was written. `pending` is a file on tmpfs, which disappears at boot. */
 export interface RebootedResource {
   readonly kind: 'rebooted';
   readonly requested: string;

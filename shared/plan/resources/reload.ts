@@ -3,8 +3,8 @@ import { commandLine } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A program in a container of this host that reads its configuration again at SIGHUP, and notes in the file `noted` the revision of the one
- * that it runs with. Where nothing is noted, nothing runs yet that would have to read it again.
+ * A containerised process on this host that reloads its configuration on SIGHUP, and writes the active revision to the file
+ * `noted`. If that file is missing, the process is not running yet and needs no reload.
  */
 export interface ReloadResource {
   readonly kind: 'reload';
@@ -20,11 +20,11 @@ const ctr = ['ctr', '--address', layout.containerdSocket, '--namespace', 'k8s.io
 export const reload: ResourceKind<ReloadResource> = {
   about: ({ container }) => container,
   words: { en: 'reload of', zh: '重新加载' },
-  does: { en: 'has what runs read its configuration again', zh: '让运行中的程序重新读取配置' },
+  does: { en: 'reloads the configuration of running processes', zh: '让运行中的程序重新读取配置' },
   chinese: { containers: '容器', 'not known': '未知', known: '已知', 'an unknown configuration': '未知的配置' },
   shell: ({ container }) => {
-    const running = [...ctr, 'containers', 'ls', '--quiet', `labels."io.kubernetes.container.name"==${container}`];
-    const end = [...ctr, 'tasks', 'kill', '--signal', 'SIGHUP'];
-    return `for id in $(${commandLine(running)}); do ${commandLine(end)} "$id" || true; done`;
+    const listContainers = [...ctr, 'containers', 'ls', '--quiet', `labels."io.kubernetes.container.name"==${container}`];
+    const sendSighup = [...ctr, 'tasks', 'kill', '--signal', 'SIGHUP'];
+    return `for id in $(${commandLine(listContainers)}); do ${commandLine(sendSighup)} "$id" || true; done`;
   },
 };

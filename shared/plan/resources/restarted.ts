@@ -1,16 +1,13 @@
 import { comment } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** The containers of a Kubernetes namespace, all or those with a name. */
+/** Selects the containers of a Kubernetes namespace, optionally by name. */
 export interface ContainersOf {
   readonly namespace: string;
   readonly container?: string;
 }
 
-/**
- * The containers on this host that were started before the last change of the file `watch` are ended. The kubelet starts new
- * ones.
- */
+/** Stops the containers on this host that started before the file `watch` last changed. The kubelet then restarts them. */
 export interface RestartedResource {
   readonly kind: 'restarted';
   readonly containers: readonly ContainersOf[];

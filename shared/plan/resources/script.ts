@@ -14,5 +14,5 @@ export function printed(content: Content): string {
   return `{\n${lines.join('\n')}\n}`;
 }
 
-/** The file name of a blob in a package. */
+/** The file name of a blob in a bundle. */
 export const blobFile = (digest: string): string => digest.replace(/^sha256:/, '');

@@ -2,8 +2,8 @@ import { quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A systemd unit, enabled and (with `started`) running since the last change of the files in `watch`. With `serves` it is not enough that
- * it runs: it must also do its work.
+ * A systemd unit that is enabled and, with `started`, has been started since the files in `watch` last changed. With `serves`, it
+ * must also pass a readiness probe.
  */
 export interface ServiceResource {
   readonly kind: 'service';
@@ -13,16 +13,16 @@ export interface ServiceResource {
   readonly serves?: ReadinessProbe;
 }
 
-/** How a unit that runs shows that it does its work. `active` says only that its process is there. */
+/** Checks that a running unit is ready. systemd's `active` only means that the process exists. */
 export interface ReadinessProbe {
-  /** A read-only command: the unit serves where it exits 0 and, with `prints`, prints a line that has these words in this order. */
+  /** A read-only command. The unit is ready if it exits 0 and, with `prints`, prints a line with these words in this order. */
   readonly argv: readonly string[];
   readonly prints?: readonly string[];
-  /** Whether a unit that runs and does not serve is started again: not where it may just be waiting for others. */
+  /** Whether to restart a running unit that is not ready. False if it may only be waiting for its peers. */
   readonly restart: boolean;
-  /** Those without whom it may not be able to serve; each with a read-only command that exits 0 where that one is there. */
+  /** The peers that it may need to become ready, each with a read-only command that exits 0 if the peer is up. */
   readonly others?: readonly { readonly name: string; readonly argv: readonly string[] }[];
-  /** How long it may take from its start until it serves. */
+  /** How long it may take from start to readiness. */
   readonly timeoutSeconds: number;
 }
 

@@ -2,9 +2,9 @@ import { comment } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * Static pods of the control plane on their own node, each running since the last change of the files in `watch`, and with the flags in
- * `flags`. A container with older files is ended, and the kubelet starts it again. Where the manifest itself has changed the kubelet
- * does both: it is given `kubeletSeconds` for it, since a container that ends before would start again with the former manifest.
+ * Control plane static pods on their node. Each must have started since the files in `watch` last changed, and run with `flags`.
+ * A container with stale files is stopped, and the kubelet restarts it. If the manifest itself changed, the kubelet gets
+ * `kubeletSeconds` to replace the pod, because a container stopped earlier would restart with the old manifest.
  */
 export interface StaticPodsResource {
   readonly kind: 'static-pods';
@@ -13,7 +13,7 @@ export interface StaticPodsResource {
   /** Such as `kube-apiserver`: the pod is called `COMPONENT-NODE`. */
   readonly pods: readonly { readonly component: string; readonly watch: readonly string[]; readonly flags?: readonly string[] }[];
   readonly kubeletSeconds?: number;
-  /** How long a container may take to end by itself: an API server waits a minute for those who watch it. */
+  /** The grace period for a container to exit. An API server would wait a minute for its open watches. */
   readonly graceSeconds: number;
   readonly timeoutSeconds: number;
 }

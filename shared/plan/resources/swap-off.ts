@@ -1,6 +1,6 @@
 import type { ResourceKind } from './resource-kind.ts';
 
-/** Swap off now; /etc/fstab and systemd's swap units are kept from turning it on again. */
+/** Swap is off, and neither /etc/fstab nor a systemd swap unit turns it on again. */
 export interface SwapResource {
   readonly kind: 'swap-off';
 }

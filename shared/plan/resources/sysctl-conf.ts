@@ -2,7 +2,7 @@ import { disabledLineMark } from '../../model/layout.ts';
 import { commandLine, quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
-/** A sysctl file of the host, if it exists, in which no line gives these settings another value: such lines become comments. */
+/** One of the host's sysctl files, if it exists. Lines that set these keys to other values are commented out. */
 export interface SysctlConfResource {
   readonly kind: 'sysctl-conf';
   readonly path: string;
@@ -13,8 +13,8 @@ export interface SysctlConfResource {
 const aliases = new Map([['net.ipv4.ip_forward', 'net.ipv4.conf.all.forwarding']]);
 
 /**
- * The beginning of a line that sets a key, for JavaScript and for `sed -E`. By sysctl.conf(5) it may have a `-` before the key, and slashes for
- * dots.
+ * A regex for the start of a line that sets a key, valid in JavaScript and `sed -E`. sysctl.conf(5) allows a `-` before the key,
+ * and slashes instead of dots.
  */
 export function assignmentOf(key: string): string {
   const names = [key, aliases.get(key) ?? []].flat().map((name) => name.replaceAll('.', '[./]'));

@@ -2,8 +2,8 @@ import { commandLine, quoted } from '../../model/text/shell-words.ts';
 import type { ResourceKind } from './resource-kind.ts';
 
 /**
- * A kernel setting now; the file that keeps it over a reboot is a resource of its own. With `atLeast`, a number that is higher already is
- * left as it is.
+ * The runtime value of a sysctl; the file that persists it is a separate resource. With `atLeast`, a higher value is left
+ * unchanged.
  */
 export interface SysctlResource {
   readonly kind: 'sysctl';

@@ -15,11 +15,11 @@ test.each([
   ['swap-off', 'swap', '交换空间'],
   ['toString x', 'toString x', 'toString x'],
   ['', '', ''],
-])('%s has a name in both languages', (name, en, zh) => {
+])('translates the resource name %j into English and Chinese', (name, en, zh) => {
   expect([resourceWords(name, 'en'), resourceWords(name, 'zh')]).toEqual([en, zh]);
 });
 
-test('the type of a file is translated, other properties keep their names', () => {
+test('translates known file types, and shows other properties as "name: value"', () => {
   expect(aspectWords('type', 'missing', 'zh')).toBe('不存在');
   expect(aspectWords('type', 'file', 'en')).toBe('a file');
   expect(aspectWords('type', 'socket', 'en')).toBe('type: socket');
@@ -33,30 +33,30 @@ test.each([
   ['block: 6 lines, 1 differ -> 6 lines', 'block: 6 lines, 1 differ → 6 lines', '内容：6 行，其中 1 行不同 → 6 行'],
   ['value: no such setting -> 1', 'value: no such setting → 1', '值：无此参数 → 1'],
   ['toString: constructor -> __proto__', 'toString: constructor → __proto__', 'toString：constructor → __proto__'],
-])('%s is translated', (line, en, zh) => {
+])('translates the difference %j', (line, en, zh) => {
   expect([differenceWords(line, 'en'), differenceWords(line, 'zh')]).toEqual([en, zh]);
 });
 
 test.each(['+mode: 1 -> 2', '-state: a -> b', ' done: no -> yes', '@@ line 1 @@', '(secret content differs)', ''])(
-  '%j is a line of a diff and stays unchanged',
+  'leaves the unified diff line %j unchanged',
   (line) => {
     expect(differenceWords(line, 'zh')).toBe(line);
   },
 );
 
-test('a problem names its resource in words, also if a disk is full', () => {
+test('resource problems, including a full disk, show the translated resource name', () => {
   for (const code of ['resource.disk-full', 'resource.failed', 'resource.not-in-place'] as const) {
-    const told = problem(code, { resource: 'binary /opt/barque/bin/helm', aspect: 'type', found: 'missing', wanted: 'file' });
-    const { what, found } = explain(told, 'zh');
+    const failure = problem(code, { resource: 'binary /opt/barque/bin/helm', aspect: 'type', found: 'missing', wanted: 'file' });
+    const { what, found } = explain(failure, 'zh');
     expect(`${what} ${found}`).toContain('程序 /opt/barque/bin/helm');
   }
 });
 
-test('a word has the same translation in all kinds', () => {
-  const said = new Map<string, string>();
+test('a term has the same translation in all resource kinds', () => {
+  const translations = new Map<string, string>();
   for (const { chinese = {} } of Object.values(kinds))
     for (const [word, text] of Object.entries(chinese)) {
-      expect([word, said.get(word) ?? text]).toEqual([word, text]);
-      said.set(word, text);
+      expect([word, translations.get(word) ?? text]).toEqual([word, text]);
+      translations.set(word, text);
     }
 });

@@ -1,16 +1,16 @@
 import type { Language, Words } from '../../model/language.ts';
 import { kinds } from './kind-of.ts';
 
-/** What can be at a path. */
-const types = {
+/** The labels of file types. */
+const fileTypes = {
   missing: { en: 'nothing is there', zh: '不存在' },
   file: { en: 'a file', zh: '文件' },
   directory: { en: 'a directory', zh: '目录' },
   link: { en: 'a link', zh: '符号链接' },
 } satisfies Readonly<Record<string, Words>>;
 
-/** Translations of what is compared and of the values; other values are shown unchanged. */
-const ofAllKinds = {
+/** Translations of diff properties and values; others are shown unchanged. */
+const commonTerms = {
   mode: '权限',
   owner: '所有者',
   content: '内容',
@@ -28,12 +28,12 @@ const ofAllKinds = {
   inactive: '未运行',
 };
 const chinese: ReadonlyMap<string, string> = new Map(
-  [ofAllKinds, ...Object.values(kinds).map((kind) => kind.chinese ?? {})].flatMap((words) => Object.entries(words)),
+  [commonTerms, ...Object.values(kinds).map((kind) => kind.chinese ?? {})].flatMap((words) => Object.entries(words)),
 );
-const inChinese = (word: string): string =>
+const toChinese = (word: string): string =>
   chinese.get(word) ?? word.replace(/^(\d+) lines$/, '$1 行').replace(/^(\d+) lines, (\d+) differ$/, '$1 行，其中 $2 行不同');
 
-const has = <T extends object>(of: T, key: string): key is keyof T & string => Object.hasOwn(of, key);
+const has = <T extends object>(object: T, key: string): key is keyof T & string => Object.hasOwn(object, key);
 
 /** Translates the name of a resource (`file /etc/hosts`); names from other versions of Barque are returned unchanged. */
 export function resourceWords(name: string, language: Language): string {
@@ -45,10 +45,10 @@ export function resourceWords(name: string, language: Language): string {
   return name;
 }
 
-/** Translates one difference: `mode: 0644`, or what is at a path. */
+/** Translates one property with its value: `mode: 0644`, or a file type. */
 export function aspectWords(aspect: string, value: string, language: Language): string {
-  if (aspect === 'type' && has(types, value)) return types[value][language];
-  return language === 'zh' ? `${inChinese(aspect)}：${inChinese(value)}` : `${aspect}: ${value}`;
+  if (aspect === 'type' && has(fileTypes, value)) return fileTypes[value][language];
+  return language === 'zh' ? `${toChinese(aspect)}：${toChinese(value)}` : `${aspect}: ${value}`;
 }
 
 /** Translates a line about a difference (`mode: 0644 -> 0600`); changed lines of a document are returned unchanged. */
@@ -56,10 +56,10 @@ export function differenceWords(line: string, language: Language): string {
   const [, aspect = '', found = '', wanted = ''] = /^([^\s+@-][^:]*): (.*) -> (.*)$/.exec(line) ?? [];
   if (aspect === '') return line;
   const [before, after] = [found, wanted].map((value) => {
-    if (aspect === 'type' && has(types, value)) return types[value][language];
-    return language === 'zh' ? inChinese(value) : value;
+    if (aspect === 'type' && has(fileTypes, value)) return fileTypes[value][language];
+    return language === 'zh' ? toChinese(value) : value;
   });
   const change = `${before} → ${after}`;
   if (aspect === 'type') return change;
-  return language === 'zh' ? `${inChinese(aspect)}：${change}` : `${aspect}: ${change}`;
+  return language === 'zh' ? `${toChinese(aspect)}：${change}` : `${aspect}: ${change}`;
 }

@@ -2,7 +2,7 @@ import { notVerified, type StepKind } from '../step-kind.ts';
 
 export const sendSnapshot: StepKind = {
   title: 'bring-snapshot',
-  words: { en: 'bring the snapshot to the master', zh: '将快照传到 master' },
+  words: { en: 'copy the snapshot to the master', zh: '将快照传到 master' },
 };
 
 export const stopControlPlane: StepKind = {
@@ -12,17 +12,17 @@ export const stopControlPlane: StepKind = {
 
 export const forgetRange: StepKind = {
   title: 'forget-pod-range',
-  words: { en: 'forget the node’s present range of pod addresses', zh: '清除该节点当前的 Pod 网段' },
+  words: { en: 'clear the node’s current pod CIDR', zh: '清除该节点当前的 Pod 网段' },
 };
 
 export const restoreEtcd: StepKind = {
   title: 'restore-etcd',
-  words: { en: 'restore the member of etcd from the snapshot', zh: '从快照恢复 etcd 成员' },
+  words: { en: 'restore the etcd member from the snapshot', zh: '从快照恢复 etcd 成员' },
 };
 
 export const startEtcd: StepKind = {
   title: 'start-etcd',
-  words: { en: 'start the restored member of etcd', zh: '启动恢复后的 etcd 成员' },
+  words: { en: 'start the restored etcd member', zh: '启动恢复后的 etcd 成员' },
 };
 
 export const etcdAgrees: StepKind = {
@@ -60,20 +60,20 @@ export const scheduledBackup: StepKind = {
   words: { en: 'scheduled backups of etcd', zh: 'etcd 定时备份' },
   usualMs: 500,
   without: {
-    en: 'This master makes no backups by itself. The cluster does not need them; barque backup makes one at any time.',
+    en: 'This master takes no scheduled backups. The cluster does not need them; barque backup takes one at any time.',
     zh: '此 master 不会自动备份。集群本身不需要；可随时用 barque backup 备份。',
   },
 };
 
-const without: StepKind['without'] = {
-  en: 'There is no backup of the cluster as it was before. What cannot be undone then has no way back.',
+const noBackupWarning: StepKind['without'] = {
+  en: 'There is no backup of the cluster as it was before. Irreversible changes cannot be rolled back.',
   zh: '没有操作之前的集群备份，不可撤销的更改将无法恢复。',
 };
 
 export const takeSnapshot: StepKind = {
   title: 'take-snapshot',
   words: { en: 'take a snapshot of etcd', zh: '生成 etcd 快照' },
-  without,
+  without: noBackupWarning,
 };
 
 export const verifySnapshot: StepKind = {
@@ -84,6 +84,6 @@ export const verifySnapshot: StepKind = {
 
 export const keepBackup: StepKind = {
   title: 'keep-backup',
-  words: { en: 'bring the snapshot into the workspace', zh: '将快照取回工作区' },
-  without,
+  words: { en: 'copy the snapshot to the workspace', zh: '将快照取回工作区' },
+  without: noBackupWarning,
 };

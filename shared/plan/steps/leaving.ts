@@ -24,7 +24,7 @@ export const awaitWorkloads: StepKind = {
   words: { en: 'wait until the evicted workloads are available', zh: '等待被驱逐的工作负载恢复可用' },
   usualMs: 2_000,
   without: {
-    en: 'The run goes on while these workloads have fewer Ready pods than before. The next drain may take their remaining replicas.',
+    en: 'The run continues while these workloads have fewer Ready pods than before. The next drain may take their remaining replicas.',
     zh: '这些工作负载的就绪 Pod 少于排空前，运行仍会继续；下一次排空可能驱逐它们剩余的副本。',
   },
 };
@@ -37,7 +37,7 @@ export const awaitSharedWorkloads: StepKind = {
 
 export const releaseVip: StepKind = {
   title: 'stand-aside',
-  words: { en: 'give the address and the lead of etcd to another master', zh: '将虚拟 IP 和 etcd 的 leader 身份交给其他 master' },
+  words: { en: 'move the VIP and the etcd leadership to another master', zh: '将虚拟 IP 和 etcd 的 leader 身份交给其他 master' },
 };
 
 export const leaveEtcd: StepKind = {
@@ -53,10 +53,10 @@ export const clean: StepKind = {
 
 export const asBefore: StepKind = {
   title: 'as-before',
-  words: { en: 'put back what the host had before', zh: '恢复主机原有的文件与设置' },
+  words: { en: 'restore the host’s original files and settings', zh: '恢复主机原有的文件与设置' },
   usualMs: 3_600,
   without: {
-    en: 'Files, kernel settings and swap that Barque has changed on the host stay as they are, and what they were before is forgotten.',
+    en: 'Files, kernel settings and swap that Barque has changed on the host stay as they are, and the saved originals are discarded.',
     zh: 'Barque 在主机上更改过的文件、内核参数和 swap 保持现状，原来的内容不再保留。',
   },
 };

@@ -7,7 +7,7 @@ export const renew: StepKind = {
 
 export const takePart: StepKind = {
   title: 'take-part',
-  words: { en: 'take part in the endpoint again', zh: '恢复转发 API 请求' },
+  words: { en: 'return the master to service', zh: '恢复转发 API 请求' },
 };
 
 export const renewKubelet: StepKind = {
@@ -20,7 +20,7 @@ export const renewalTimer: StepKind = {
   words: { en: 'a timer that renews the master’s certificates', zh: '自动续期 master 证书的定时器' },
   usualMs: 500,
   without: {
-    en: 'This master does not renew its certificates by itself. Somebody has to renew them before they expire.',
+    en: 'This master does not renew its certificates automatically. Renew them before they expire.',
     zh: '此 master 不会自动续期证书，需要有人在到期前续期。',
   },
 };

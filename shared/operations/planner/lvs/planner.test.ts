@@ -18,31 +18,31 @@ import { planOf, planSite } from '../plan.ts';
 import type { ClusterState } from '../../../cluster/state.ts';
 import { planWith } from '../../queries.fixture.ts';
 
-const both = [runningDirector(3), runningDirector(4)];
+const runningDirectors = [runningDirector(3), runningDirector(4)];
 
-const applied = (spec: ClusterSpec, deployed: ClusterSpec, directors: readonly EndpointHost[]) =>
+const planApply = (spec: ClusterSpec, deployed: ClusterSpec, directors: readonly EndpointHost[]) =>
   planSite({ ...siteWith({ spec, known: { record: recordFor(deployed), scope: followOf() } }), endpointHosts: directors }).steps;
 
-function configOf({ resources }: Step): string {
+function keepalivedConfig({ resources }: Step): string {
   const file = resources.find((one) => one.kind === 'file' && one.path.endsWith('keepalived.conf'));
   return file?.kind === 'file' && typeof file.content === 'string' ? file.content : '';
 }
 const onDirectors = (steps: readonly Step[]) => steps.filter(({ host }) => host.startsWith('lvs-'));
-/** Each step on a director, with the last bytes of its VRRP peers. */
-const peersIn = (steps: readonly Step[]) =>
-  onDirectors(steps).map((step) => [step.id, ...(configOf(step).match(/(?<=^ +10\.0\.0\.)\d+$/gm) ?? [])].join(' '));
+/** Each step on a director, with the last octets of its VRRP peers. */
+const describePeers = (steps: readonly Step[]) =>
+  onDirectors(steps).map((step) => [step.id, ...(keepalivedConfig(step).match(/(?<=^ +10\.0\.0\.)\d+$/gm) ?? [])].join(' '));
 
-describe('a new cluster', () => {
+describe('the plan for a new cluster with LVS', () => {
   const { steps } = planSite({
     ...siteWith({ spec: lvsSpec(3, 4) }),
     endpointHosts: [newDirector(3, { firewalls: ['nftables'] }), newDirector(4)],
   });
 
-  test('has its directors before kubeadm init, and no node gets Keepalived', () => {
+  test('sets up the directors before kubeadm init, and puts Keepalived on no node', () => {
     expect(steps.find(({ title }) => title === 'init')?.needs).toEqual(
       expect.arrayContaining(onDirectors(steps).map(({ id }) => id)),
     );
-    expect(peersIn(steps)).toEqual([
+    expect(describePeers(steps)).toEqual([
       'prepare-director/lvs-10-0-0-3',
       'prepare-director/lvs-10-0-0-4',
       'director/lvs-10-0-0-3 4',
@@ -53,11 +53,11 @@ describe('a new cluster', () => {
     );
   });
 
-  test('notes what a director has before anything is sent to it', () => {
+  test('inventories a director before anything is transferred to it', () => {
     expect(onDirectors(steps)[0]?.resources.map(({ kind }) => kind)).toEqual(['inventory', 'file', 'noted']);
   });
 
-  test('the files of a director', async () => {
+  test('writes the director files of the golden file', async () => {
     const files = onDirectors(steps)[2]?.resources.flatMap((one) =>
       one.kind === 'file' && /lvs|rules/.test(one.path) && typeof one.content === 'string'
         ? [`# ${one.path}\n${one.content}`]
@@ -66,7 +66,7 @@ describe('a new cluster', () => {
     await expect(files?.join('\n')).toMatchFileSnapshot('golden/director.golden');
   });
 
-  test('is tested on the directors, and through them from each master', () => {
+  test('verifies the directors, and API access through them from each master', () => {
     expect(
       steps
         .filter(({ title }) => /^(directors-serve|balancer-serves|single-vip)$/.test(title))
@@ -76,16 +76,16 @@ describe('a new cluster', () => {
   });
 });
 
-describe('an existing cluster', () => {
-  test('a running director gets no other program, and is not restarted', () => {
-    const resources = onDirectors(applied(lvsSpec(3, 4), lvsSpec(3, 4), both)).flatMap((step) => step.resources);
+describe('the plan for an existing cluster with LVS', () => {
+  test('neither reinstalls nor restarts a running director', () => {
+    const resources = onDirectors(planApply(lvsSpec(3, 4), lvsSpec(3, 4), runningDirectors)).flatMap((step) => step.resources);
     expect(resources.filter(({ kind }) => kind === 'binary')).toEqual([]);
     expect(resources.flatMap((one) => (one.kind === 'service' ? [one.watch] : []))).toEqual([[], []]);
   });
 
-  test('a director is replaced so that the running ones always hear each other', () => {
-    const steps = applied(lvsSpec(2, 4), lvsSpec(3, 4), [newDirector(2), runningDirector(4), runningDirector(3)]);
-    expect(peersIn(steps)).toEqual([
+  test('replaces a director in an order that keeps all running directors VRRP peers', () => {
+    const steps = planApply(lvsSpec(2, 4), lvsSpec(3, 4), [newDirector(2), runningDirector(4), runningDirector(3)]);
+    expect(describePeers(steps)).toEqual([
       'prepare-director/lvs-10-0-0-2',
       'director/lvs-10-0-0-3 2 4',
       'director/lvs-10-0-0-4 2 3',
@@ -94,20 +94,20 @@ describe('an existing cluster', () => {
       'director-peers/lvs-10-0-0-2 4',
       'director-peers/lvs-10-0-0-4 2',
     ]);
-    const own = onDirectors(steps);
-    own.slice(1).forEach(({ needs }, at) => expect(needs).toEqual([own[at]?.id]));
+    const directorSteps = onDirectors(steps);
+    directorSteps.slice(1).forEach(({ needs }, index) => expect(needs).toEqual([directorSteps[index]?.id]));
   });
 
-  test('one that is removed while it is off stays a peer', () => {
-    expect(peersIn(applied(lvsSpec(4), lvsSpec(3, 4), [runningDirector(4)]))).toEqual(['director/lvs-10-0-0-4 3']);
+  test('keeps a director that is removed while offline as a VRRP peer', () => {
+    expect(describePeers(planApply(lvsSpec(4), lvsSpec(3, 4), [runningDirector(4)]))).toEqual(['director/lvs-10-0-0-4 3']);
   });
 
-  test("a former director's address that another cluster has now is left alone", () => {
-    const steps = applied(lvsSpec(4), lvsSpec(3, 4), [runningDirector(4), newDirector(3, { cluster: 'another' })]);
-    expect(peersIn(steps)).toEqual(['director/lvs-10-0-0-4']);
+  test('does not touch a former director that now belongs to another cluster', () => {
+    const steps = planApply(lvsSpec(4), lvsSpec(3, 4), [runningDirector(4), newDirector(3, { cluster: 'another' })]);
+    expect(describePeers(steps)).toEqual(['director/lvs-10-0-0-4']);
   });
 
-  test('directors can be replaced while no worker is Ready; their order and logins are no change', () => {
+  test('allows replacing directors while no worker is Ready, and ignores changes to their order or SSH settings', () => {
     const record = recordFor(lvsSpec(3, 4));
     const state: ClusterState = { kind: 'degraded', away: [{ host: 'w1', how: 'not-ready' }] };
     const changes = (spec: ClusterSpec) => changesBetween({ spec, record, state, observed: observedOf(spec) });
@@ -116,49 +116,49 @@ describe('an existing cluster', () => {
     expect(changes({ ...record.spec, directors }).scope).toEqual(followOf());
   });
 
-  test('a master that leaves is taken out of every pool', () => {
-    // without a list of members, the record says who votes
+  test('takes a removed master out of every backend pool', () => {
+    // without a member list, the voting members come from the record
     const voting = (name: string) => ({ etcd: { ...memberOf(name, ['m1', 'm2', 'm3']), members: undefined } });
     const cluster = {
       ...foundWith(lvsSpec(3, 4), { m1: voting('m1'), m2: voting('m2'), m3: voting('m3') }),
-      endpointHosts: both,
+      endpointHosts: runningDirectors,
     };
     const noPods = { status: 0, output: '{"items":[]}' };
     const intent = leave.plan(cluster, { operation: 'leave', nodes: ['m3'] }, () => noPods);
     const { steps } = planOf(cluster, intent.steps);
     expect(intent.refused).toEqual([]);
-    expect(onDirectors(steps).map((step) => configOf(step).match(/(?<=real_server )\S+/g))).toEqual([
+    expect(onDirectors(steps).map((step) => keepalivedConfig(step).match(/(?<=real_server )\S+/g))).toEqual([
       ['10.0.0.11', '10.0.0.12'],
       ['10.0.0.11', '10.0.0.12'],
     ]);
   });
 
-  test('a reset cleans the directors, and names one that it does not reach', () => {
+  test('cleans the directors in a reset, and warns about an unreachable one', () => {
     const cluster = { ...foundWith(lvsSpec(3, 4)), endpointHosts: [runningDirector(3)] };
     const { steps, warnings } = planWith(reset, cluster, { operation: 'reset', cluster: 'demo' });
-    expect(peersIn(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
+    expect(describePeers(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
     expect(warnings).toMatchObject([{ code: 'reset.unreached', host: 'lvs-10-0-0-4' }]);
   });
 
-  test('a reset cleans the directors of an earlier spec, although the endpoint is another one now', () => {
+  test('cleans the directors of an earlier spec in a reset, even if the endpoint kind has changed', () => {
     const cluster = { ...foundWith(specOf()), formerly: [lvsSpec(3)], endpointHosts: [runningDirector(3)] };
     const { steps } = planWith(reset, cluster, { operation: 'reset', cluster: 'demo' });
-    expect(peersIn(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
+    expect(describePeers(planOf(cluster, steps).steps)).toEqual(['remove-director/lvs-10-0-0-3']);
   });
 
   test.each<[string, readonly EndpointHost[], boolean]>([
-    ['running m1,m2,m3', both, true],
+    ['running m1,m2,m3', runningDirectors, true],
     ['running m1,m3', [runningDirector(3), runningDirector(4, [11, 13])], false],
     ['stopped ', [runningDirector(3), newDirector(4)], false],
     ['unknown ', [runningDirector(3)], false],
-  ])('the status of a director: %s', (told, directors, healthy) => {
+  ])('reports the state and pool of a director as "%s"', (expected, directors, healthy) => {
     const spec = lvsSpec(3, 4);
     const unreached = problem('ssh.connection-lost', { address: '10.0.0.4', reason: 'closed' }, { host: 'lvs-10-0-0-4' });
     const status = checkedStatus(spec, {
       ...{ record: recordFor(spec), observed: observedOf(spec), endpointHosts: directors, vipHolders: ['lvs-10-0-0-3'] },
       ...{ problems: directors.length === 2 ? [] : [unreached], skipped: [], backups: [], mounts: new Map() },
     });
-    expect(status.directors?.map(({ state, pool }) => `${state} ${pool.join()}`)).toEqual(['running m1,m2,m3', told]);
+    expect(status.directors?.map(({ state, pool }) => `${state} ${pool.join()}`)).toEqual(['running m1,m2,m3', expected]);
     expect(isHealthy(status)).toBe(healthy);
   });
 });

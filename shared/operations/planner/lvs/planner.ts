@@ -33,25 +33,29 @@ import type { EndpointHostPlanner, StepDraft } from '../step.ts';
 import { directorPaths, directorUnit } from '../../../components/endpoint/lvs/hosts.ts';
 
 /**
- * Reconciles the directors of LVS, one at a time. A director that hears no other takes the VIP. So the running ones get to know a new
- * one before it starts, and forget a leaving one only after it has stopped. Every apply has these steps: that repairs a director
- * that was off or reinstalled.
+ * Reconciles the LVS directors, one at a time. A director that receives no VRRP advertisements takes the VIP. So running
+ * directors add a new peer before it starts, and drop a removed one only after it has stopped. Every apply includes these steps,
+ * which repairs a director that was offline or reinstalled.
  */
 function reconcile(site: Site): StepDraft[] {
   const { cluster } = site;
-  const [wanted, leaving] = [wantedEndpointHosts(site), leavingEndpointHosts(site)];
-  const running = [...leaving, ...wanted].filter((one) => isUpdatable(one, cluster));
-  const joining = wanted.filter((one) => !running.includes(one));
+  const [wanted, removedDirectors] = [wantedEndpointHosts(site), leavingEndpointHosts(site)];
+  const running = [...removedDirectors, ...wanted].filter((host) => isUpdatable(host, cluster));
+  const joining = wanted.filter((host) => !running.includes(host));
   const step = (kind: StepKind, node: EndpointHost, resources: readonly Resource[]): StepDraft => ({
     ...{ phase: 'endpoint', kind, node, resources },
     names: { whom: 'always', resources },
   });
-  return inOrder([
-    ...joining.map((node) => step(directorSteps.prepare, node, marked(cluster))),
-    ...running.map((node) => step(directorSteps.configure, node, configured(site, node, leaving))),
-    ...joining.map((node) => step(directorSteps.configure, node, [...installed(site, node), ...configured(site, node, leaving)])),
-    ...leaving.map((node) => step(directorSteps.remove, node, removed)),
-    ...(leaving.length === 0 ? [] : wanted).map((node) => step(directorSteps.updatePeers, node, configured(site, node, []))),
+  return chainSteps([
+    ...joining.map((node) => step(directorSteps.prepare, node, markerResources(cluster))),
+    ...running.map((node) => step(directorSteps.configure, node, configResources(site, node, removedDirectors))),
+    ...joining.map((node) =>
+      step(directorSteps.configure, node, [...installResources(site, node), ...configResources(site, node, removedDirectors)]),
+    ),
+    ...removedDirectors.map((node) => step(directorSteps.remove, node, cleanupResources)),
+    ...(removedDirectors.length === 0 ? [] : wanted).map((node) =>
+      step(directorSteps.updatePeers, node, configResources(site, node, [])),
+    ),
   ]);
 }
 
@@ -60,11 +64,11 @@ const update = (site: Site, needs: readonly StepId[]): StepDraft[] =>
     .filter((node) => isUpdatable(node, site.cluster))
     .map((node) => ({
       ...{ phase: 'leave', kind: directorSteps.configure, node, needs },
-      resources: configured(site, node, leavingEndpointHosts(site)),
+      resources: configResources(site, node, leavingEndpointHosts(site)),
     }));
 
 const reset: EndpointHostPlanner['reset'] = (site) =>
-  markedEndpointHosts(site).map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: removed }));
+  markedEndpointHosts(site).map((node) => ({ phase: 'leave', kind: directorSteps.remove, node, resources: cleanupResources }));
 
 function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>, needs: readonly StepId[]): StepDraft[] {
   const { spec, masters, first } = site;
@@ -73,7 +77,7 @@ function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>
   const { address, port } = spec.endpoint;
   const checks: HealthCheck[] = [
     { name: 'lvs-pool', service: { address, port }, hosts, masters: masters.map(({ nodeAddress }) => nodeAddress) },
-    // one that was not reached may hold it
+    // an unreachable director may hold the VIP
     ...(hosts.length === endpointHostAddresses(spec).length ? [{ name: 'single-vip', address, hosts } as const] : []),
   ];
   const resources = checks.map((proof): Resource => ({ kind: 'proof', proof, timeoutSeconds: 60 }));
@@ -82,26 +86,29 @@ function verify(site: Pick<Site, 'spec' | 'masters' | 'first' | 'endpointHosts'>
 
 export const lvsPlanner: EndpointHostPlanner = { kind: 'lvs', reconcile, update, repairs: ['health.director'], verify, reset };
 
-/** Barque's configuration and programs on a director. */
-const directorOwned: readonly Owned[] = [
+/** Barque's configuration and binaries on a director. */
+const directorOwnedPaths: readonly Owned[] = [
   [layout.config, partial, 'firewall', 'lvs'],
   ['/opt/barque', partial, 'lvs', 'lvs.part', 'lvs.tar.gz'],
 ];
 
-const inOrder = (drafts: readonly StepDraft[]): StepDraft[] =>
-  drafts.map((draft, at) => ({
+const chainSteps = (drafts: readonly StepDraft[]): StepDraft[] =>
+  drafts.map((draft, index) => ({
     ...draft,
-    needs: drafts.slice(Math.max(0, at - 1), at).map(({ kind, node }) => stepId(kind, node)),
+    needs: drafts.slice(Math.max(0, index - 1), index).map(({ kind, node }) => stepId(kind, node)),
   }));
 
-/** In a step of its own: a step sends its blobs first, and the inventory would take them for the host's. */
-const marked = (cluster: string): Resource[] => [
-  { kind: 'inventory', directories: directorOwned.map(([directory]) => directory) },
+/**
+ * Inventories and marks the host. It needs a separate step: a step transfers its blobs first, and the inventory would count them
+ * as the host's own files.
+ */
+const markerResources = (cluster: string): Resource[] => [
+  { kind: 'inventory', directories: directorOwnedPaths.map(([directory]) => directory) },
   { kind: 'file', path: layout.mark, mode: 0o600, content: `${cluster}\n` },
   { kind: 'noted', settings: directorSysctls },
 ];
 
-function installed({ bundle }: Site, node: EndpointHost): Resource[] {
+function installResources({ bundle }: Site, node: EndpointHost): Resource[] {
   const { archive, root, program } = directorPaths;
   // the image has one layer, and a small configuration
   const layer = imageOf(bundle, archOf(node), repository).blobs.reduce((a, b) => (b.size > a.size ? b : a));
@@ -116,22 +123,27 @@ function installed({ bundle }: Site, node: EndpointHost): Resource[] {
 }
 
 /** A changed configuration is reloaded, which keeps the VIP and the connections. */
-function configured(site: Site, node: EndpointHost, leaving: readonly EndpointHost[]): Resource[] {
-  const { spec, masters, away, gone = [] } = site;
+function configResources(site: Site, node: EndpointHost, removedDirectors: readonly EndpointHost[]): Resource[] {
+  const { spec, masters, away: unreachable, gone: removedAddresses = [] } = site;
   const { endpoint: virtualService } = spec;
   if (virtualService.kind !== 'lvs') return [];
   const addresses = (hosts: readonly { readonly nodeAddress: string }[]): string[] => hosts.map(({ nodeAddress }) => nodeAddress);
   const members: Members = {
-    masters: addresses([...masters, ...away.filter(({ master }) => master)]),
+    masters: addresses([...masters, ...unreachable.filter(({ master }) => master)]),
     directors: [
-      ...new Set([...endpointHostAddresses(spec), ...addresses(leaving), ...addresses(lostEndpointHosts(site)), ...gone]),
+      ...new Set([
+        ...endpointHostAddresses(spec),
+        ...addresses(removedDirectors),
+        ...addresses(lostEndpointHosts(site)),
+        ...removedAddresses,
+      ]),
     ],
     peersOnly: hardeningOf(spec.hardening)?.peersOnly === true,
   };
-  const { config, script, revision: noted } = directorPaths;
+  const { config, script, revision: revisionFile } = directorPaths;
   const { text, revision } = directorConfiguration(virtualService, members, node);
   return [
-    ...(spec.firewall === 'leave' ? [] : opened(node.facts.firewalls, rulesOf(virtualService, members, node))),
+    ...(spec.firewall === 'leave' ? [] : opened(node.facts.firewalls, firewallRules(virtualService, members, node))),
     { kind: 'file', path: script, mode: 0o644, content: directorScript(virtualService) },
     { kind: 'file', path: config, mode: 0o644, content: text },
     { kind: 'file', path: unitPath(directorUnit), mode: 0o644, content: directorUnitText },
@@ -141,26 +153,30 @@ function configured(site: Site, node: EndpointHost, leaving: readonly EndpointHo
     },
     {
       ...{ kind: 'command', unit: 'reload-lvs', argv: ['systemctl', 'reload', directorUnit] },
-      ...{ done: ['cat', noted], donePrints: revision, timeoutSeconds: 30, undo: 'none-needed' },
+      ...{ done: ['cat', revisionFile], donePrints: revision, timeoutSeconds: 30, undo: 'none-needed' },
     },
   ];
 }
 
-function rulesOf({ port }: VirtualService, { masters, directors: all }: Members, { nodeAddress, facts }: EndpointHost): Rule[] {
+function firewallRules(
+  { port }: VirtualService,
+  { masters, directors: all }: Members,
+  { nodeAddress, facts }: EndpointHost,
+): Rule[] {
   const peers = networksOf(all.filter((address) => address !== nodeAddress));
   // The masters' replies are forwarded. firewalld does that by itself, and would trust these sources with everything.
-  const replying = facts.firewalls.includes('firewalld') ? [] : networksOf(masters);
+  const replySources = facts.firewalls.includes('firewalld') ? [] : networksOf(masters);
   return [
     `tcp ${port} 0.0.0.0/0`,
     ...peers.map((from): Rule => `vrrp - ${from}`),
-    ...replying.map((from): Rule => `from - ${from}`),
+    ...replySources.map((from): Rule => `from - ${from}`),
   ];
 }
 
-const removed: readonly Resource[] = [
+const cleanupResources: readonly Resource[] = [
   { kind: 'no-service', unit: directorUnit },
   { kind: 'cleared', what: 'firewall', of: [firewallPaths.script] },
   { kind: 'no-service', unit: firewallUnit },
   { kind: 'cleared', what: 'settings', of: [] },
-  ...[...directorOwned, ...statePaths].map((of): Resource => ({ kind: 'cleared', what: 'tree', of })),
+  ...[...directorOwnedPaths, ...statePaths].map((ownedPath): Resource => ({ kind: 'cleared', what: 'tree', of: ownedPath })),
 ];

@@ -4,16 +4,16 @@ import { kind, list, type SamplesOf } from '../../../problems/define.ts';
 const ctr = `${layout.bin}/ctr -a ${layout.containerdSocket} -n k8s.io images`;
 
 type Pods = { pods: readonly string[] };
-const some = (names: readonly string[], separator: string): string =>
+const truncatedList = (names: readonly string[], separator: string): string =>
   names.length > 8 ? `${list(names.slice(0, 8), separator)} … (${names.length})` : list(names, separator);
 
-/** What blocks a drain, and what it costs. The codes begin with `leave`, because removing a node was the first operation to drain. */
+/** Blockers and warnings of a drain. The codes begin with `leave`, because removing a node was the first operation to drain. */
 export const drainProblems = {
   'leave.bare-pods': kind<Pods>({
     retry: true,
     en: (p) => ({
       what: 'Pods on the node would be lost: no controller would create them again',
-      found: some(p.pods, ', '),
+      found: truncatedList(p.pods, ', '),
       expected: 'pods of a Deployment, StatefulSet, Job or the like',
       remedies: [
         'Save their data, and delete them',
@@ -22,7 +22,7 @@ export const drainProblems = {
     }),
     zh: (p) => ({
       what: '节点上有 Pod 会丢失：没有控制器会重新创建它们',
-      found: some(p.pods, '、'),
+      found: truncatedList(p.pods, '、'),
       expected: '由 Deployment、StatefulSet、Job 等管理的 Pod',
       remedies: ['保存其中的数据后删除这些 Pod', { cli: '或加 --lose-pods 允许丢失', window: '或允许丢失' }],
     }),
@@ -31,13 +31,13 @@ export const drainProblems = {
     retry: false,
     en: (p) => ({
       what: 'Pods keep files on the node’s own disk (emptyDir), which do not move with them',
-      found: some(p.pods, ', '),
+      found: truncatedList(p.pods, ', '),
       expected: 'no files that are still needed',
       remedies: ['Save what is needed first'],
     }),
     zh: (p) => ({
       what: '有 Pod 在节点本地磁盘上保存了文件（emptyDir），迁移时不会带走',
-      found: some(p.pods, '、'),
+      found: truncatedList(p.pods, '、'),
       expected: '其中没有仍需要的数据',
       remedies: ['请事先保存需要的数据'],
     }),
@@ -46,13 +46,13 @@ export const drainProblems = {
     retry: false,
     en: (p) => ({
       what: 'Volumes exist only on this node. Pods that use them cannot start on another one',
-      found: some(p.claims, ', '),
+      found: truncatedList(p.claims, ', '),
       expected: 'volumes that every node can reach',
       remedies: ['Move the data first. Files on the host’s disk stay there'],
     }),
     zh: (p) => ({
       what: '有存储卷只在此节点上，使用它们的 Pod 无法在其他节点启动',
-      found: some(p.claims, '、'),
+      found: truncatedList(p.claims, '、'),
       expected: '任意节点都能访问的存储卷',
       remedies: ['请先迁移数据；主机磁盘上的数据会保留在原处'],
     }),
@@ -61,13 +61,13 @@ export const drainProblems = {
     retry: false,
     en: (p) => ({
       what: 'No other node has these images. Evicted pods start there only if they can pull them',
-      found: some(p.images, ', '),
+      found: truncatedList(p.images, ', '),
       expected: 'images that are in a registry, or on every worker',
       remedies: [`Without a registry, copy them to the other workers first: \`${ctr} export\` here, \`${ctr} import\` there`],
     }),
     zh: (p) => ({
       what: '其他节点上没有这些镜像，被驱逐的 Pod 只有在能拉取镜像时才能启动',
-      found: some(p.images, '、'),
+      found: truncatedList(p.images, '、'),
       expected: '镜像位于镜像仓库中，或每个 worker 上都有',
       remedies: [`如无镜像仓库，请先复制到其他 worker：在此节点执行 \`${ctr} export\`，再到其他节点执行 \`${ctr} import\``],
     }),
@@ -76,13 +76,13 @@ export const drainProblems = {
     retry: true,
     en: (p) => ({
       what: 'A disruption budget prevents pods from leaving the node now, so the drain will wait',
-      found: some(p.budgets, ', '),
+      found: truncatedList(p.budgets, ', '),
       expected: 'budgets that allow a disruption',
       remedies: ['Run one more replica elsewhere, or find out why some are not Ready'],
     }),
     zh: (p) => ({
       what: 'PodDisruptionBudget 目前不允许迁移该节点上的 Pod，迁移将等待',
-      found: some(p.budgets, '、'),
+      found: truncatedList(p.budgets, '、'),
       expected: '允许中断的 PodDisruptionBudget',
       remedies: ['在其他节点增加一个副本，或检查未就绪的副本'],
     }),
@@ -91,13 +91,13 @@ export const drainProblems = {
     retry: true,
     en: (p) => ({
       what: 'Several disruption budgets select the same pod, so it is never evicted and the drain cannot end',
-      found: some(p.pods, ', '),
+      found: truncatedList(p.pods, ', '),
       expected: 'one PodDisruptionBudget for a pod at most',
       remedies: ['Narrow the selector of one budget, or delete it'],
     }),
     zh: (p) => ({
       what: '同一个 Pod 被多个 PodDisruptionBudget 选中，永远不会被驱逐，排空无法完成',
-      found: some(p.pods, '、'),
+      found: truncatedList(p.pods, '、'),
       expected: '每个 Pod 最多对应一个 PodDisruptionBudget',
       remedies: ['请缩小其中一个的选择算符范围，或将其删除'],
     }),
@@ -106,13 +106,13 @@ export const drainProblems = {
     retry: true,
     en: (p) => ({
       what: 'Pods are still terminating after their grace period, and the drain will wait for them',
-      found: some(p.pods, ', '),
+      found: truncatedList(p.pods, ', '),
       expected: 'pods that are deleted once they have ended',
       remedies: ['Check the controller of each finalizer in parentheses. For a pod without one, check the kubelet of the node'],
     }),
     zh: (p) => ({
       what: '有 Pod 超过宽限期仍处于 Terminating 状态，排空会一直等待它们',
-      found: some(p.pods, '、'),
+      found: truncatedList(p.pods, '、'),
       expected: 'Pod 终止后即被删除',
       remedies: ['请检查括号中各 Finalizer 对应的控制器；没有 Finalizer 的 Pod，请检查该节点的 kubelet'],
     }),
@@ -121,13 +121,13 @@ export const drainProblems = {
     retry: false,
     en: (p) => ({
       what: `Pods may take longer to terminate than the ${p.seconds} s that the drain waits`,
-      found: some(p.pods, ', '),
+      found: truncatedList(p.pods, ', '),
       expected: `a terminationGracePeriodSeconds below ${p.seconds}`,
-      remedies: ['If the drain stops, they go on terminating: resume when they have ended'],
+      remedies: ['If the drain stops, they continue to terminate: resume when they are gone'],
     }),
     zh: (p) => ({
       what: `有 Pod 的终止时间可能超过排空等待的 ${p.seconds} 秒`,
-      found: some(p.pods, '、'),
+      found: truncatedList(p.pods, '、'),
       expected: `terminationGracePeriodSeconds 小于 ${p.seconds}`,
       remedies: ['如果排空停止，这些 Pod 仍会继续终止；待其结束后再继续'],
     }),
@@ -138,24 +138,28 @@ export const drainProblems = {
     retry: true,
     en: (p) => ({
       what: `Pods have not left the node within ${p.seconds} s`,
-      found: `${some(p.pods, ', ')}${p.budgets.length > 0 ? `; held by the disruption budget ${some(p.budgets, ', ')}` : ''}`,
+      found: `${truncatedList(p.pods, ', ')}${p.budgets.length > 0 ? `; held by the disruption budget ${truncatedList(p.budgets, ', ')}` : ''}`,
       expected: 'only pods of DaemonSets',
       remedies: [
         ...(p.budgets.length > 0 ? ['Run one more replica elsewhere, or change the budget; then resume'] : []),
-        ...(p.overlapping?.length ? [`Leave each of these pods one disruption budget only: ${some(p.overlapping, ', ')}`] : []),
-        ...(p.finalizers?.length ? [`Check the controllers of these finalizers: ${some(p.finalizers, ', ')}`] : []),
+        ...(p.overlapping?.length
+          ? [`Leave each of these pods one disruption budget only: ${truncatedList(p.overlapping, ', ')}`]
+          : []),
+        ...(p.finalizers?.length ? [`Check the controllers of these finalizers: ${truncatedList(p.finalizers, ', ')}`] : []),
         'Find out why they do not end (kubectl describe pod), then resume',
         'Or skip this step: they end with the node',
       ],
     }),
     zh: (p) => ({
       what: `${p.seconds} 秒内仍有 Pod 未离开节点`,
-      found: `${some(p.pods, '、')}${p.budgets.length > 0 ? `；受 PodDisruptionBudget 限制：${some(p.budgets, '、')}` : ''}`,
+      found: `${truncatedList(p.pods, '、')}${p.budgets.length > 0 ? `；受 PodDisruptionBudget 限制：${truncatedList(p.budgets, '、')}` : ''}`,
       expected: '只剩 DaemonSet 的 Pod',
       remedies: [
         ...(p.budgets.length > 0 ? ['在其他节点增加副本或调整 PodDisruptionBudget，然后继续'] : []),
-        ...(p.overlapping?.length ? [`请让这些 Pod 各自只对应一个 PodDisruptionBudget：${some(p.overlapping, '、')}`] : []),
-        ...(p.finalizers?.length ? [`请检查这些 Finalizer 对应的控制器：${some(p.finalizers, '、')}`] : []),
+        ...(p.overlapping?.length
+          ? [`请让这些 Pod 各自只对应一个 PodDisruptionBudget：${truncatedList(p.overlapping, '、')}`]
+          : []),
+        ...(p.finalizers?.length ? [`请检查这些 Finalizer 对应的控制器：${truncatedList(p.finalizers, '、')}`] : []),
         '用 kubectl describe pod 查看未结束的原因，然后继续',
         '或跳过此步骤：这些 Pod 会随节点一起终止',
       ],

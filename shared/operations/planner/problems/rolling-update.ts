@@ -8,7 +8,7 @@ export const maintenanceProblems = {
     retry: false,
     en: (p) => ({
       what: 'Somebody else has cordoned the node',
-      found: 'an unschedulable node without a label of Barque',
+      found: 'an unschedulable node without Barque’s label',
       expected: 'a node that Barque has cordoned',
       remedies: [`Find out why it was cordoned. If it may have pods again: kubectl uncordon ${p.hostname}`],
     }),
@@ -22,9 +22,9 @@ export const maintenanceProblems = {
   'node.stays-cordoned': kind<{ nodes: readonly string[] }>({
     retry: false,
     en: (p) => ({
-      what: 'Nodes are cordoned already, and stay so after their turn',
+      what: 'Some nodes are already cordoned, and stay cordoned after their update',
       found: list(p.nodes),
-      expected: 'nodes that take pods: one with a local volume there stays Pending after its eviction, which stops the run',
+      expected: 'schedulable nodes: a pod with a local volume there stays Pending after its eviction, which stops the run',
       remedies: ['Uncordon them first, unless their pods can run elsewhere'],
     }),
     zh: (p) => ({

@@ -21,7 +21,7 @@ import { layout } from '../../../model/layout.ts';
 import { manifestPath } from '../../../model/host-layout.ts';
 
 interface Component {
-  /** Its static pod, and what kubeadm calls it in a command and in ClusterConfiguration. */
+  /** The name of its static pod, its kubeadm phase, and its section in ClusterConfiguration. */
   readonly pod: string;
   readonly phase: string;
   readonly section: 'apiServer' | 'controllerManager' | 'scheduler';
@@ -32,7 +32,7 @@ const apiServer: Component = {
   pod: 'kube-apiserver',
   phase: 'apiserver',
   section: 'apiServer',
-  // the API servers of an earlier Barque do not share their port with a balancer
+  // API servers deployed by an earlier Barque version do not share their port with a balancer
   settings: ['hardening', 'network.nodePorts', 'endpoint.balancer', 'merge.kubeadm.cluster.apiServer'],
 };
 const components: readonly Component[] = [
@@ -41,39 +41,46 @@ const components: readonly Component[] = [
     pod: 'kube-controller-manager',
     phase: 'controller-manager',
     section: 'controllerManager',
-    // it signs the kubelets' certificates for as long as all others are valid
+    // it signs kubelet certificates with the same validity as all other leaf certificates
     settings: ['hardening', 'merge.kubeadm.cluster.controllerManager', 'certificates.validity.leaves'],
   },
   { pod: 'kube-scheduler', phase: 'scheduler', section: 'scheduler', settings: ['hardening', 'merge.kubeadm.cluster.scheduler'] },
 ];
 
 /**
- * Applies changed settings and certificate names to the control plane.
- * @param masters those that are part of the cluster already, in the order of their turns
+ * Applies changed settings and certificate SANs to the control plane.
+ * @param masters the existing masters, in update order
  */
 export function changeControlPlane(site: Site, masters: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] {
   const settings = site.scope.kind === 'follow' ? site.scope.settings : new Set<Followed>();
   const changed = components.filter((component) => component.settings.some((setting) => settings.has(setting)));
-  const leaves = renamedLeaves(site);
-  if (changed.length === 0 && leaves.length === 0) return [];
-  const served = changed.includes(apiServer) || leaves.length > 0;
+  const reissued = renamedLeaves(site);
+  if (changed.length === 0 && reissued.length === 0) return [];
+  const restartsApiServer = changed.includes(apiServer) || reissued.length > 0;
   return rollingUpdate(
     site,
     masters,
     { phase: 'control-plane', kind: kinds.changeControlPlane, back: renewal.takePart, needs },
     (node) => {
-      const etcdSettings = [...of(leaves, node, 'etcd').flatMap(filesOf), ...(wasUnhardened(site) ? etcdFlags(site, node) : [])];
+      const etcdSettings = [
+        ...of(reissued, node, 'etcd').flatMap(filesOf),
+        ...(wasUnhardened(site) ? etcdFlags(site, node) : []),
+      ];
       const changes = [
         ...(changesHardening(site) ? hardeningFiles(site) : []),
-        ...restarted(atFirst(site), node, changed, of(leaves, node, 'apiserver').flatMap(filesOf)),
-        ...(served ? apiServerReady(site, node, leaves) : []),
+        ...restartComponents(atFirst(site), node, changed, of(reissued, node, 'apiserver').flatMap(filesOf)),
+        ...(restartsApiServer ? apiServerReady(site, node, reissued) : []),
       ];
-      return { releasesVip: served, ...withEtcdRestart(site, node, etcdSettings, changes), healthChecks: healthChecks(site) };
+      return {
+        releasesVip: restartsApiServer,
+        ...withEtcdRestart(site, node, etcdSettings, changes),
+        healthChecks: healthChecks(site),
+      };
     },
   );
 }
 
-/** The second turn of every master where the encryption of Secrets begins or ends (encryption.ts). */
+/** The second rolling update of the masters when Secret encryption is turned on or off (see encryption.ts). */
 export const switchEncryption = (site: Site, needs: readonly StepId[]): StepDraft[] =>
   rollingUpdate(
     site,
@@ -81,7 +88,7 @@ export const switchEncryption = (site: Site, needs: readonly StepId[]): StepDraf
     { phase: 'control-plane', kind: kinds.switchEncryption, back: kinds.encryptionSwitched, needs },
     (node) => ({
       releasesVip: true,
-      changes: [...restarted(site, node, [apiServer], []), ...apiServerReady(site, node, [])],
+      changes: [...restartComponents(site, node, [apiServer], []), ...apiServerReady(site, node, [])],
       healthChecks: healthChecks(site),
     }),
   );
@@ -90,15 +97,22 @@ export const switchEncryption = (site: Site, needs: readonly StepId[]): StepDraf
 const healthChecks = (site: Site): Resource[] => [healthCheck(systemPodsReady(site), 240)];
 
 /** Restarts these components with the settings of the site, and the API server with these certificates. */
-function restarted(site: Site, node: SiteNode, changed: readonly Component[], certificates: readonly FileResource[]): Resource[] {
-  const read = certificates.map(({ path }) => path);
+function restartComponents(
+  site: Site,
+  node: SiteNode,
+  changed: readonly Component[],
+  certificates: readonly FileResource[],
+): Resource[] {
+  const certificatePaths = certificates.map(({ path }) => path);
   const pods: StaticPodsResource['pods'] = [
     ...changed.map((component) => ({
       component: component.pod,
-      watch: [documents, manifestPath(layout, component.pod), ...(component === apiServer ? read : [])],
+      watch: [documents, manifestPath(layout, component.pod), ...(component === apiServer ? certificatePaths : [])],
       flags: flagsOf(site, component.section),
     })),
-    ...(read.length > 0 && !changed.includes(apiServer) ? [{ component: apiServer.pod, watch: read }] : []),
+    ...(certificatePaths.length > 0 && !changed.includes(apiServer)
+      ? [{ component: apiServer.pod, watch: certificatePaths }]
+      : []),
   ];
   if (changed.length === 0) return pods.length === 0 ? [] : [...certificates, staticPods(node, pods)];
   return [

@@ -7,31 +7,31 @@ import { switchesEncryption } from '../hardening.ts';
 import { documents } from './written-by-kubeadm.ts';
 
 /**
- * The site with the settings that the masters get in their first turn. An API server without the key cannot list Secrets once a single one is
- * encrypted. So where encryption begins or ends, all of them first read both forms and write the plain one. That works beside any other
- * API server, so a run that was cut off anywhere can start again from here, in either direction.
+ * The site with the transitional settings for the first rolling update. An API server without the key cannot list Secrets once a
+ * single one is encrypted. So when encryption is turned on or off, all API servers first read both forms and write plaintext.
+ * That is compatible with every other configuration, so an interrupted run can restart from here, in either direction.
  */
 export const atFirst = (site: Site): Site =>
   switchesEncryption(site)
     ? { ...site, spec: withClusterSettings(site.spec, { apiServer: { extraArgs: { [encryptionFlag]: decrypting.path } } }) }
     : site;
 
-const mark = `${layout.state}/secrets-rewritten`;
+const marker = `${layout.state}/secrets-rewritten`;
 
 /**
- * Sends each Secret a patch that changes nothing. An API server then stores it again if it is not in the form that it would write now (`stale` in
- * k8s.io/apiserver/pkg/storage/etcd3). Unlike `kubectl replace`, this cannot conflict with somebody else's change.
+ * Sends a no-op patch to each Secret. The API server then rewrites it if its stored form is outdated (`stale` in
+ * k8s.io/apiserver/pkg/storage/etcd3). Unlike `kubectl replace`, this cannot conflict with a concurrent change.
  */
 export const secretsRewritten: CommandResource = {
   kind: 'command',
   unit: 'rewrite-secrets',
   argv: [
-    ...['sh', '-c', '"$@" && touch "$0"', mark],
+    ...['sh', '-c', '"$@" && touch "$0"', marker],
     ...[`${layout.bin}/kubectl`, '--kubeconfig', layout.adminConf],
     ...['annotate', 'secrets', '--all', '--all-namespaces', 'barque/none-'],
   ],
-  done: ['find', mark, '-newer', documents],
-  donePrints: mark,
+  done: ['find', marker, '-newer', documents],
+  donePrints: marker,
   watch: [documents],
   // a Secret that was deleted meanwhile
   passing: { text: '(NotFound)', times: 5, pauseSeconds: 1 },

@@ -16,38 +16,38 @@ import { staticPods } from '../restart.ts';
 import type { StepDraft } from '../step.ts';
 import { kubeletSeconds, patches, writtenByKubeadm } from './written-by-kubeadm.ts';
 
-const documents = `${layout.config}/etcd.yaml`;
+const etcdConfigPath = `${layout.config}/etcd.yaml`;
 
-/** What kubeadm makes the manifest of a stacked member from, once the cluster exists. */
+/** The kubeadm configuration for regenerating a stacked member's manifest in an existing cluster. */
 export function stackedEtcdDocuments(site: Site, node: SiteNode): FileResource {
-  // with kubeadm's own values a member that has lost its data would found another etcd
+  // with kubeadm's defaults, a member that has lost its data would bootstrap a new etcd cluster
   const extraArgs = { 'initial-cluster': initialCluster(site.masters.map(memberName)), 'initial-cluster-state': 'existing' };
   const spec = withClusterSettings(site.spec, { etcd: { local: { extraArgs } } });
-  return { kind: 'file', path: documents, mode: 0o600, content: controlPlaneDocuments({ ...site, spec }, node) };
+  return { kind: 'file', path: etcdConfigPath, mode: 0o600, content: controlPlaneDocuments({ ...site, spec }, node) };
 }
 
-/** Gives a master's member of etcd the flags of the spec. */
+/** Applies the spec's flags to a master's etcd member. */
 export function etcdFlags(site: Site, node: SiteNode): Resource[] {
   if (site.spec.etcd.topology === 'external') return [etcdSettings(site, node)];
   return [
     patches,
     stackedEtcdDocuments(site, node),
-    writtenByKubeadm('etcd', ['etcd', 'local'], documents),
-    { ...staticPods(node, [{ component: 'etcd', watch: [documents, manifestPath(layout, 'etcd')] }]), kubeletSeconds },
+    writtenByKubeadm('etcd', ['etcd', 'local'], etcdConfigPath),
+    { ...staticPods(node, [{ component: 'etcd', watch: [etcdConfigPath, manifestPath(layout, 'etcd')] }]), kubeletSeconds },
   ];
 }
 
 /**
- * Restarts one member after the other with the quota of the spec. A larger quota is the way out of NOSPACE if nothing can be deleted, so
- * this works under the alarm and ends it.
- * @param joining the nodes that have just joined, with the new quota
+ * Restarts the members one at a time with the spec's quota. A larger quota is the way out of NOSPACE if nothing can be deleted,
+ * so this works under the alarm and disarms it.
+ * @param joining the nodes that have just joined, and already have the new quota
  */
 export function changeQuota(site: Site, joining: ReadonlySet<string>, needs: readonly StepId[]): StepDraft[] {
   const { spec, masters } = site;
-  const turns = etcdRollingUpdate(site, masters, { kind: kinds.changeQuota, back: kinds.serveAgain, needs }, (node) =>
+  const updateSteps = etcdRollingUpdate(site, masters, { kind: kinds.changeQuota, back: kinds.serveAgain, needs }, (node) =>
     joining.has(node.name)
       ? []
       : [...etcdFlags(site, node), ...(spec.etcd.topology === 'external' ? [etcdService(site, node)] : [])],
   );
-  return [...turns, disarmStep(site, quotaOf(spec), idsOf(turns))];
+  return [...updateSteps, disarmStep(site, quotaOf(spec), idsOf(updateSteps))];
 }

@@ -15,12 +15,12 @@ import type { StepDraft } from '../step.ts';
 import { renamedLeaves } from './renamed-leaves.ts';
 import { systemWorkloads } from '../verify.ts';
 
-/** The settings that the kubelet's configuration was last made from. */
-const settings = `${layout.config}/kubelet.yaml`;
+/** The settings from which the kubelet's configuration was last generated. */
+const settingsPath = `${layout.config}/kubelet.yaml`;
 
-/** kubeadm makes a kubelet's configuration from what the cluster stores, unless it is newer than the file `since`. */
+/** Has kubeadm regenerate a kubelet's configuration from the cluster's ConfigMap, unless it is newer than the file `since`. */
 export function kubeletConfigWritten({ master }: SiteNode, since: string): CommandResource {
-  // a master's own API server, which its kubelet uses, may be what is to be fixed
+  // a master's kubelet uses the local API server, which may be the broken one
   const access = master ? ['--kubeconfig', layout.adminConf] : [];
   return {
     kind: 'command',
@@ -35,46 +35,46 @@ export function kubeletConfigWritten({ master }: SiteNode, since: string): Comma
 }
 
 /**
- * Applies changed settings to the kubelets, one node after the other. kubeadm makes the configuration of each from what the cluster stores
- * (`kubeletSettings`). Pods go on running while their kubelet restarts.
- * @param nodes those that are part of the cluster already, in the order of their turns
+ * Applies changed settings to the kubelets, one node at a time. kubeadm generates each configuration from the cluster's ConfigMap
+ * (`kubeletSettings`). Pods keep running while their kubelet restarts.
+ * @param nodes the existing nodes, in update order
  */
 export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: readonly StepId[]): StepDraft[] {
   const { spec } = site;
-  const serves = kubeletServing(spec, layout);
-  const leaves = renamedLeaves(site);
+  const probe = kubeletServing(spec, layout);
+  const reissued = renamedLeaves(site);
   return nodes.map((node, i) => {
-    const certificate = of(leaves, node, 'kubelet').flatMap(filesOf);
-    const before = nodes[i - 1];
+    const certificate = of(reissued, node, 'kubelet').flatMap(filesOf);
+    const previous = nodes[i - 1];
     return {
       phase: node.master ? 'control-plane' : 'workers',
       kind: kinds.changeKubelet,
       node,
-      needs: before === undefined ? needs : [stepId(kinds.changeKubelet, before)],
+      needs: previous === undefined ? needs : [stepId(kinds.changeKubelet, previous)],
       resources: [
         ...(changesHardening(site) ? kernelSettings(site, node) : []),
         ...certificate,
-        // a node that an earlier Barque deployed may have none
+        // these may be missing on a node deployed by an earlier Barque version
         ...kubeletFiles(spec, node),
-        { kind: 'file', path: settings, mode: 0o644, content: yaml(kubeletDocument(spec)) },
-        kubeletConfigWritten(node, settings),
+        { kind: 'file', path: settingsPath, mode: 0o644, content: yaml(kubeletDocument(spec)) },
+        kubeletConfigWritten(node, settingsPath),
         {
           kind: 'service',
           unit: layout.kubeletUnit,
           started: true,
-          watch: [settings, layout.kubeletConfig, ...certificate.map(({ path }) => path)],
-          ...(serves && { serves }),
+          watch: [settingsPath, layout.kubeletConfig, ...certificate.map(({ path }) => path)],
+          ...(probe && { serves: probe }),
         },
-        // reserved memory may leave too little for the pods of a master: the next one must not follow then
+        // reserved memory may leave too little for a master's pods; the update must then stop before the next master
         ...(node.master
           ? [
               healthCheck({ name: 'api-servers-ready', servers: [api(site, node)] }, 120),
-              // its own pods only: another node may be what this change is to fixed
+              // only this node's pods: the change may be meant to fix another node
               healthCheck(
                 {
                   name: 'system-pods-ready',
                   namespaces: ['kube-system'],
-                  away: othersThan(site, node),
+                  away: otherHostnames(site, node),
                   only: systemWorkloads(spec),
                 },
                 240,
@@ -86,5 +86,5 @@ export function changeKubelets(site: Site, nodes: readonly SiteNode[], needs: re
   });
 }
 
-const othersThan = ({ nodes, away }: Site, node: SiteNode): string[] =>
-  [...nodes, ...away].filter((one) => one !== node).map(({ hostname }) => hostname);
+const otherHostnames = ({ nodes, away: unreachable }: Site, node: SiteNode): string[] =>
+  [...nodes, ...unreachable].filter((one) => one !== node).map(({ hostname }) => hostname);

@@ -10,20 +10,20 @@ import { isSetByKubelet } from '../../../templates/kubeadm.ts';
 import type { StepDraft } from '../step.ts';
 
 /**
- * Sets the labels and taints of the spec, and removes those that a former spec had. What others have set stays. Nodes that are offline have
- * them too, since only the API is told.
+ * Sets the spec's labels and taints, and removes those of previous specs. Labels and taints set by others are preserved. It works
+ * for offline nodes too, since it only uses the API.
  */
 export function changeLabels(site: Site, nodes: readonly NamedNode[], needs: readonly StepId[]): StepDraft[] {
   return nodes.flatMap((node): StepDraft[] => {
-    const former = site.formerly.flatMap((spec) => spec.nodes.filter(({ name }) => name === node.name));
-    const resource = labelsOf(node, former);
-    if (former.every((row) => isSame(row, node))) return [];
+    const previous = site.formerly.flatMap((spec) => spec.nodes.filter(({ name }) => name === node.name));
+    const resource = buildLabelsResource(node, previous);
+    if (previous.every((row) => isSame(row, node))) return [];
     const phase = node.master ? 'control-plane' : 'workers';
     return [{ phase, kind: kinds.changeLabels, node: site.first, of: node, needs, resources: [resource] }];
   });
 }
 
-/** The labels of new nodes that their kubelets are not told of. */
+/** Sets the topology and instance type labels of new nodes through the API. They are never passed as kubelet flags. */
 export const placeLabels = ({ nodes, first }: Site): StepDraft[] =>
   nodes.flatMap((node): StepDraft[] => {
     const labels = Object.fromEntries(Object.entries(node.labels).filter(([label]) => isSetByKubelet(label)));
@@ -41,10 +41,10 @@ export const placeLabels = ({ nodes, first }: Site): StepDraft[] =>
 
 type Labelled = Pick<NodeSpec, 'labels' | 'taints'>;
 
-function labelsOf({ hostname, labels, taints }: NamedNode, former: readonly Labelled[]): LabelsResource {
+function buildLabelsResource({ hostname, labels, taints }: NamedNode, previous: readonly Labelled[]): LabelsResource {
   const wanted = new Set(taints.map(taintName));
-  const unwanted = new Map(former.flatMap((row) => row.taints.map((taint) => [taintName(taint), taint] as const)));
-  const keys = new Set(former.flatMap((row) => Object.keys(row.labels)));
+  const unwanted = new Map(previous.flatMap((row) => row.taints.map((taint) => [taintName(taint), taint] as const)));
+  const keys = new Set(previous.flatMap((row) => Object.keys(row.labels)));
   return {
     kind: 'labels',
     node: hostname,
@@ -57,6 +57,6 @@ function labelsOf({ hostname, labels, taints }: NamedNode, former: readonly Labe
   };
 }
 
-const isSame = (a: Labelled, b: Labelled): boolean => textOf(a) === textOf(b);
-const textOf = ({ labels, taints }: Labelled): string =>
+const isSame = (a: Labelled, b: Labelled): boolean => serialize(a) === serialize(b);
+const serialize = ({ labels, taints }: Labelled): string =>
   JSON.stringify([Object.entries(labels).sort(), taints.map(({ key, value, effect }) => [key, value, effect]).sort()]);

@@ -21,30 +21,30 @@ const spec = clusterSpec.parse({
   nodes: before.nodes.map((row) => ({ ...row, labels: { site: 'a' } })),
 });
 
-function planFor(settings: readonly Followed[], { ailing = [] as string[], joining = [] as string[] } = {}): Plan {
-  const scope = followOf({ settings: new Set(settings), ailing: new Set(ailing), joining: new Set(joining) });
+function planFor(settings: readonly Followed[], { ailing: broken = [] as string[], joining = [] as string[] } = {}): Plan {
+  const scope = followOf({ settings: new Set(settings), ailing: new Set(broken), joining: new Set(joining) });
   return planSite(siteOf(spec, clusterUid, factsOfAll(spec), bundleOf(spec), { record: recordFor(before), scope }));
 }
-/** What changes the nodes; that the masters keep the spec is the same for every setting. */
-const work = ({ steps }: Plan) => steps.filter(({ phase }) => phase !== 'verify' && phase !== 'hand-over');
-const ids = (plan: Plan) => work(plan).map(({ id }) => id);
+/** The steps that change nodes. Verification and handover are the same for every setting. */
+const changeSteps = ({ steps }: Plan) => steps.filter(({ phase }) => phase !== 'verify' && phase !== 'hand-over');
+const ids = (plan: Plan) => changeSteps(plan).map(({ id }) => id);
 const stepOf = ({ steps }: Plan, id: string): Step => steps.find((step) => step.id === id) ?? expect.unreachable(id);
-const namesOf = ({ resources }: Step) =>
+const resourceNames = ({ resources }: Step) =>
   resources.map((resource) => {
     if (resource.kind === 'proof') return resource.proof.name;
     return 'path' in resource ? resource.path.replace(/^.*\//, '') : resource.kind;
   });
 
-/** The steps of these depend on the bundle, the workspace's keys and other hosts. */
-const others: readonly Followed[] = ['directors', 'time', 'firewall', 'selinux', 'packages', 'mutualTrust'];
-test.each(followed.filter((setting) => !others.includes(setting)))('%s has steps', (setting) => {
+/** The steps for these settings depend on the bundle, the workspace's keys or other hosts. */
+const untestedSettings: readonly Followed[] = ['directors', 'time', 'firewall', 'selinux', 'packages', 'mutualTrust'];
+test.each(followed.filter((setting) => !untestedSettings.includes(setting)))('plans steps for a change of %s', (setting) => {
   expect(ids(planFor([setting])).length).toBeGreaterThan(0);
 });
 
-describe('changed settings of the control plane', () => {
-  test('arrive at one master after the other, each back in service before the next is taken out', () => {
+describe('a change of control plane settings', () => {
+  test('updates one master at a time, and returns each to service before the next', () => {
     const plan = planFor(['network.nodePorts']);
-    expect(work(plan).map(({ id, needs }) => [id, needs])).toEqual([
+    expect(changeSteps(plan).map(({ id, needs }) => [id, needs])).toEqual([
       ['store-settings/m1', []],
       ['change-control-plane/m1', ['store-settings/m1']],
       ['take-part/m1', ['change-control-plane/m1']],
@@ -53,22 +53,22 @@ describe('changed settings of the control plane', () => {
       ['change-control-plane/m3', ['take-part/m2']],
       ['take-part/m3', ['change-control-plane/m3']],
     ]);
-    expect(namesOf(stepOf(plan, 'change-control-plane/m2'))).toEqual([
+    expect(resourceNames(stepOf(plan, 'change-control-plane/m2'))).toEqual([
       ...['api-servers-ready', 'stands-aside', 'patches', 'control-plane.yaml', 'command', 'static-pods', 'api-servers-ready'],
     ]);
-    expect(namesOf(stepOf(plan, 'take-part/m2')).slice(-2)).toEqual(['api-servers-ready', 'system-pods-ready']);
+    expect(resourceNames(stepOf(plan, 'take-part/m2')).slice(-2)).toEqual(['api-servers-ready', 'system-pods-ready']);
     expect(stepOf(plan, 'nodes-ready/m1').needs).toContain('take-part/m3');
   });
 
-  test('start again only what they belong to; for the scheduler no address moves', () => {
+  test('restarts only the affected component, and does not move the VIP for the scheduler', () => {
     const step = stepOf(planFor(['merge.kubeadm.cluster.scheduler']), 'change-control-plane/m1');
-    expect(namesOf(step)).toEqual(['patches', 'control-plane.yaml', 'command', 'static-pods']);
+    expect(resourceNames(step)).toEqual(['patches', 'control-plane.yaml', 'command', 'static-pods']);
     expect(step.resources.find(({ kind }) => kind === 'static-pods')).toMatchObject({
       pods: [{ component: 'kube-scheduler', flags: ['--v=4'] }],
     });
   });
 
-  test('arrive first at a master that cannot run with those of an earlier attempt, before the API is needed', () => {
+  test('first updates a master that an earlier attempt broke, before any step needs the API', () => {
     const plan = planFor(['network.nodePorts'], { ailing: ['m3'] });
     expect(stepOf(plan, 'change-control-plane/m3').needs).toEqual([]);
     expect(stepOf(plan, 'store-settings/m1').needs).toContain('take-part/m3');
@@ -76,13 +76,14 @@ describe('changed settings of the control plane', () => {
     expect(stepOf(plan, 'change-control-plane/m2').needs).toEqual(['take-part/m1']);
   });
 
-  test('that are names replace the certificates that serve, and no others', () => {
-    const files = (plan: Plan) => namesOf(stepOf(plan, 'change-control-plane/m1')).filter((name) => /\.(crt|key)$/.test(name));
+  test('replaces only the serving certificates when SANs change', () => {
+    const files = (plan: Plan) =>
+      resourceNames(stepOf(plan, 'change-control-plane/m1')).filter((name) => /\.(crt|key)$/.test(name));
     expect(files(planFor(['apiServer.extraSans']))).toEqual(['apiserver.key', 'apiserver.crt']);
     expect(files(planFor(['etcd.extraSans']))).toEqual(['server.key', 'server.crt', 'peer.key', 'peer.crt']);
   });
 
-  test('let the API servers share their port before a balancer listens on it', () => {
+  test('enables port sharing on the API servers before a balancer listens on their port', () => {
     const plan = planFor(['endpoint.balancer']);
     expect(stepOf(plan, 'change-endpoint/m1').needs).toEqual(expect.arrayContaining(['take-part/m1', 'take-part/m3']));
     expect(stepOf(plan, 'change-control-plane/m1').resources.find(({ kind }) => kind === 'static-pods')).toMatchObject({
@@ -90,7 +91,7 @@ describe('changed settings of the control plane', () => {
     });
   });
 
-  test('are stored before a node joins, which gets them so; the others have their turns after it', () => {
+  test('is stored before new nodes join, and existing masters are updated after the joins', () => {
     const plan = planFor(['network.nodePorts'], { joining: ['m3', 'w2'] });
     for (const id of ['join/m3', 'join/w2']) expect(stepOf(plan, id).needs).toContain('store-settings/m1');
     expect(stepOf(plan, 'change-control-plane/m1').needs).toEqual(expect.arrayContaining(['kubelet/m3', 'kubelet/w2']));
@@ -98,7 +99,7 @@ describe('changed settings of the control plane', () => {
   });
 });
 
-test('all at once: kube-proxy, the kubelets in turns, the control plane, and the pod network', () => {
+test('combined changes are applied in order: kube-proxy, each kubelet, the control plane, the pod network', () => {
   const plan = planFor(['network.nodePorts', 'merge.kubeadm.kubelet', 'merge.kubeadm.kubeProxy', 'network.plugin.backend']);
   expect(stepOf(plan, 'change-kube-proxy/m1').needs).toContain('store-settings/m1');
   expect(stepOf(plan, 'change-kubelet/m1').needs).toEqual(['change-kube-proxy/m1']);
@@ -108,7 +109,7 @@ test('all at once: kube-proxy, the kubelets in turns, the control plane, and the
   expect(stepOf(plan, 'rolled-out/m1').needs).toEqual(['change-kube-proxy/m1', 'flannel/m1']);
 });
 
-test('labels and taints are set through one master, where a node has others; what a former spec had is removed', () => {
+test('sets changed labels through the first master, and removes those of a previous spec', () => {
   const plan = planFor(['labels']);
   expect(ids(plan)).toEqual(['m1', 'm2', 'm3', 'w1', 'w2'].map((name) => `change-labels/${name}`));
   expect(stepOf(plan, 'change-labels/w2')).toMatchObject({
@@ -117,7 +118,7 @@ test('labels and taints are set through one master, where a node has others; wha
   });
 });
 
-test('Keepalived runs again on one master before it is replaced on the next, and is left alone where nothing of it changes', () => {
+test('restarts Keepalived on one master at a time, and only if its settings change', () => {
   const plan = planFor(['endpoint.balancer']);
   expect(stepOf(plan, 'change-endpoint/m1').resources.at(-1)).toMatchObject({ pods: [{ component: 'keepalived' }] });
   expect(stepOf(plan, 'change-endpoint/m2').needs).toEqual(['change-endpoint/m1']);

@@ -21,7 +21,7 @@ import { changeLabels } from './labels.ts';
 import { systemWorkloads } from '../verify.ts';
 
 /** Settings that kubeadm reads from the cluster: when a master joins, and when the cluster is upgraded. */
-const ofKubeadm: readonly Followed[] = [
+const kubeadmConfigSettings: readonly Followed[] = [
   'hardening',
   'network.nodePorts',
   'endpoint.balancer',
@@ -33,102 +33,111 @@ const ofKubeadm: readonly Followed[] = [
   'merge.kubeadm.cluster.controllerManager',
   'merge.kubeadm.cluster.scheduler',
 ];
-const ofKubelets: readonly Followed[] = ['hardening', 'merge.kubeadm.kubelet'];
+const kubeletConfigSettings: readonly Followed[] = ['hardening', 'merge.kubeadm.kubelet'];
 
 /**
- * The steps that apply changed settings to a cluster in use. One part follows the other, and within a part one node: kube-proxy, the kubelets, the
- * control plane, the encryption of Secrets, the endpoint, and the pod network. Before all others come the masters that do not work since an earlier attempt.
- * @param before all other steps of the plan that change nodes; they come first
+ * Plans the steps that apply changed settings to a running cluster. Stages run in sequence, each one node at a time: kube-proxy,
+ * the kubelets, the control plane, Secret encryption, the endpoint, and the pod network. Masters that an earlier attempt broke
+ * are updated first.
+ * @param before all other steps of the plan that change nodes; they run first
  */
 export function reconfigure(site: Site, scope: Extract<Scope, { kind: 'follow' }>, before: readonly StepId[]): StepDraft[] {
-  const { spec, nodes, masters, first, away } = site;
-  const { settings, joining, ailing } = scope;
-  const has = (...some: readonly Followed[]) => some.some((setting) => settings.has(setting));
-  const isThere = ({ name }: NamedNode) => !joining.has(name);
-  const onFirst = (kind: StepKind, needs: readonly StepId[], resources: readonly Resource[]): StepDraft => ({
+  const { spec, nodes, masters, first, away: unreachable } = site;
+  const { settings, joining, ailing: brokenMasters } = scope;
+  const has = (...candidates: readonly Followed[]) => candidates.some((setting) => settings.has(setting));
+  const isExisting = ({ name }: NamedNode) => !joining.has(name);
+  const stepOnFirstMaster = (kind: StepKind, needs: readonly StepId[], resources: readonly Resource[]): StepDraft => ({
     phase: 'control-plane',
     kind,
     node: first,
     needs,
     resources,
   });
-  const applied = (name: string, content: string): Resource => ({
+  const manifest = (name: string, content: string): Resource => ({
     kind: 'manifest',
     path: `${layout.manifests}/${name}.yaml`,
     content,
   });
 
-  const mended = changeControlPlane(
+  const repairSteps = changeControlPlane(
     site,
-    masters.filter(({ name }) => ailing.has(name)),
+    masters.filter(({ name }) => brokenMasters.has(name)),
     [],
   );
-  // before the settings are stored, which a full etcd refuses; but joins need them stored, and no member may restart during one
-  const resizing = (needs: readonly StepId[]) => (has('etcd.quota') ? changeQuota(site, joining, needs) : []);
-  const resized = joining.size === 0 ? resizing([...idsOf(mended), ...before]) : [];
-  const writable = idsOf([...mended, ...resized]);
-  // kubeadm compares the certificates of a joining master with them: they must not name masters that have left
-  const isJoining = masters.some((node) => !isThere(node));
-  const stored = [
-    ...(isJoining || has(...ofKubeadm) ? [applied('kubeadm-config', kubeadmSettings(atFirst(site)))] : []),
-    ...(has(...ofKubelets) ? [applied('kubelet-config', kubeletSettings(spec))] : []),
+  // Resize before storing the settings, because a full etcd rejects writes. With joins, resize afterwards: they need the stored
+  // settings, and no member may restart during a join.
+  const planResize = (needs: readonly StepId[]) => (has('etcd.quota') ? changeQuota(site, joining, needs) : []);
+  const resizeSteps = joining.size === 0 ? planResize([...idsOf(repairSteps), ...before]) : [];
+  const etcdWritable = idsOf([...repairSteps, ...resizeSteps]);
+  // kubeadm validates a joining master's certificates against the stored settings, so those must not list removed masters
+  const isJoining = masters.some((node) => !isExisting(node));
+  const configMaps = [
+    ...(isJoining || has(...kubeadmConfigSettings) ? [manifest('kubeadm-config', kubeadmSettings(atFirst(site)))] : []),
+    ...(has(...kubeletConfigSettings) ? [manifest('kubelet-config', kubeletSettings(spec))] : []),
   ];
-  const storing = stored.length > 0 ? [onFirst(kinds.storeSettings, writable, stored)] : [];
-  const labelled = has('labels', 'taints') ? [...nodes, ...away].filter(isThere) : [];
-  let done: readonly StepId[] = [...writable, ...idsOf(storing), ...before];
-  const inTurn = (steps: readonly StepDraft[]): readonly StepDraft[] => {
-    if (steps.length > 0) done = idsOf(steps);
+  const storeSteps = configMaps.length > 0 ? [stepOnFirstMaster(kinds.storeSettings, etcdWritable, configMaps)] : [];
+  const nodesToLabel = has('labels', 'taints') ? [...nodes, ...unreachable].filter(isExisting) : [];
+  let previousStage: readonly StepId[] = [...etcdWritable, ...idsOf(storeSteps), ...before];
+  const nextStage = (steps: readonly StepDraft[]): readonly StepDraft[] => {
+    if (steps.length > 0) previousStage = idsOf(steps);
     return steps;
   };
-  const rewriting = () =>
-    inTurn([onFirst(kinds.rewriteSecrets, done, [secretsRewritten, applied('kubeadm-config', kubeadmSettings(site))])]);
-  const switching = () => inTurn(switchEncryption(site, done));
+  const planRewrite = () =>
+    nextStage([
+      stepOnFirstMaster(kinds.rewriteSecrets, previousStage, [
+        secretsRewritten,
+        manifest('kubeadm-config', kubeadmSettings(site)),
+      ]),
+    ]);
+  const planSwitch = () => nextStage(switchEncryption(site, previousStage));
   // Secrets are encrypted once all API servers encrypt, and decrypted while all still have the key
-  const reencrypting = () => (encrypts(spec) ? [...switching(), ...rewriting()] : [...rewriting(), ...switching()]);
+  const planReencryption = () => (encrypts(spec) ? [...planSwitch(), ...planRewrite()] : [...planRewrite(), ...planSwitch()]);
   const isPeersOnly = [spec, ...site.formerly].some(({ hardening }) => hardeningOf(hardening)?.peersOnly);
   const changesEndpoint = has('endpoint.balancer') || (has('hardening') && isPeersOnly && endpointOf(spec.endpoint).vrrp);
   return [
-    ...mended,
-    ...resized,
-    ...storing,
-    ...changeLabels(site, labelled, writable),
-    ...inTurn(joining.size === 0 ? [] : resizing(done)),
-    // a master has its turn once all system pods are Ready: a kube-proxy that an earlier attempt broke is mended before
-    ...inTurn(
+    ...repairSteps,
+    ...resizeSteps,
+    ...storeSteps,
+    ...changeLabels(site, nodesToLabel, etcdWritable),
+    ...nextStage(joining.size === 0 ? [] : planResize(previousStage)),
+    // kube-proxy comes first: a master's update waits for all system pods, and an earlier attempt may have broken kube-proxy
+    ...nextStage(
       has('merge.kubeadm.kubeProxy')
-        ? [onFirst(kinds.changeKubeProxy, done, [applied('kube-proxy', kubeProxySettings(spec))])]
+        ? [stepOnFirstMaster(kinds.changeKubeProxy, previousStage, [manifest('kube-proxy', kubeProxySettings(spec))])]
         : [],
     ),
-    ...inTurn(has(...ofKubelets) ? changeKubelets(site, nodes.filter(isThere), done) : []),
-    ...inTurn(
+    ...nextStage(has(...kubeletConfigSettings) ? changeKubelets(site, nodes.filter(isExisting), previousStage) : []),
+    ...nextStage(
       changeControlPlane(
         site,
-        masters.filter((node) => isThere(node) && !ailing.has(node.name)),
-        done,
+        masters.filter((node) => isExisting(node) && !brokenMasters.has(node.name)),
+        previousStage,
       ),
     ),
-    ...(switchesEncryption(site) ? reencrypting() : []),
-    ...inTurn(changesEndpoint ? changedEndpoint(site, masters.filter(isThere), done) : []),
-    ...inTurn(
-      has('network.plugin.backend', 'network.plugin.port') ? network(site).map((draft) => ({ ...draft, needs: done })) : [],
+    ...(switchesEncryption(site) ? planReencryption() : []),
+    ...nextStage(changesEndpoint ? changedEndpoint(site, masters.filter(isExisting), previousStage) : []),
+    ...nextStage(
+      has('network.plugin.backend', 'network.plugin.port')
+        ? network(site).map((draft) => ({ ...draft, needs: previousStage }))
+        : [],
     ),
   ];
 }
 
-/** How long a DaemonSet may take to replace its pods on so many nodes. */
+/** The timeout for a DaemonSet rollout on this many nodes, in seconds. */
 export const rollOutSeconds = (nodes: number): number => 120 + 45 * nodes;
 
-/** Proves that the DaemonSets of these steps run with their new settings on every node; nothing if there are none. */
+/** Verifies that the DaemonSets changed by these steps have rolled out to every node; empty if there are none. */
 export function rolledOut({ spec, nodes, first }: Site, steps: readonly StepDraft[]): StepDraft[] {
-  const rolling = steps.filter(({ kind, phase }) => kind === kinds.changeKubeProxy || phase === 'network');
-  if (rolling.length === 0) return [];
+  const daemonSetSteps = steps.filter(({ kind, phase }) => kind === kinds.changeKubeProxy || phase === 'network');
+  if (daemonSetSteps.length === 0) return [];
   const namespaces = ['kube-system', ...networkOf(spec.network.plugin).namespaces];
   return [
     {
       phase: 'verify',
       kind: healthChecks.rolledOut,
       node: first,
-      needs: idsOf(rolling),
+      needs: idsOf(daemonSetSteps),
       risk: 'read-only',
       resources: [
         {

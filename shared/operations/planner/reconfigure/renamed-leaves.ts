@@ -3,18 +3,18 @@ import type { Site } from '../../../cluster/site.ts';
 import { wasUnhardened } from '../hardening.ts';
 
 /**
- * The certificates of existing masters whose names a changed setting is part of, and those that kubelets signed themselves if the cluster gets
- * hardening. They are made anew, and put in place one node after the other.
+ * The serving certificates to reissue: those of existing masters whose SANs changed, and self-signed kubelet certificates when
+ * hardening is enabled. They are installed one node at a time.
  */
 export function renamedLeaves(site: Pick<Site, 'spec' | 'nodes' | 'scope' | 'formerly'>): Leaf[] {
   const { scope } = site;
   if (scope.kind !== 'follow') return [];
   const { settings, joining } = scope;
-  return leavesOf(site).filter(({ group, identity, on }) => {
-    const isRenamed =
+  return leavesOf(site).filter(({ group, identity, on: location }) => {
+    const needsReissue =
       (group === 'apiserver' && settings.has('apiServer.extraSans')) ||
       (group === 'etcd' && settings.has('etcd.extraSans')) ||
       (group === 'kubelet' && wasUnhardened(site));
-    return isRenamed && identity.purposes.includes('server') && on !== undefined && !joining.has(on.host);
+    return needsReissue && identity.purposes.includes('server') && location !== undefined && !joining.has(location.host);
   });
 }

@@ -4,19 +4,19 @@ import type { CommandResource } from '../../../plan/resources/command.ts';
 import type { Resource } from '../../../plan/resources/resource.ts';
 import { patchDirectory } from '../../../templates/kubeadm.ts';
 
-/** The settings that a master's manifests were last made from. */
+/** The kubeadm configuration from which a master's manifests were last generated. */
 export const documents = `${layout.config}/control-plane.yaml`;
 
-/** kubeadm writes no manifest without this directory, which masters of the first release lack. */
+/** kubeadm writes no manifest without this directory, which is missing on masters deployed by the first release. */
 export const patches: Resource = { kind: 'directory', path: patchDirectory, mode: 0o755 };
 
-/** The supervised command that writes a pod's manifest after the deployment. */
+/** The unit name of the supervised command that regenerates a pod's manifest. */
 export const unitOf = (pod: string): string => `settings-${pod.replace('kube-', '')}`;
 
-/** How long the kubelet may take to end a pod whose manifest has changed, in seconds. */
+/** How long the kubelet may take to stop a pod whose manifest has changed, in seconds. */
 export const kubeletSeconds = 10;
 
-/** A phase of `kubeadm init` writes a pod's manifest anew, as it did when the cluster was created. The kubelet starts what is in it. */
+/** Regenerates a static pod's manifest with a phase of `kubeadm init`. The kubelet then starts the new pod. */
 export const writtenByKubeadm = (pod: string, phase: readonly string[], from = documents): CommandResource => ({
   kind: 'command',
   unit: unitOf(pod),

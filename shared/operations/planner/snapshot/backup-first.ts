@@ -6,7 +6,7 @@ import { nameAt, timeOf } from '../../../cluster/backups/backup.ts';
 
 export interface BackupFirstOptions {
   readonly policy: BackupPolicy;
-  /** The operator has decided to go on without one. */
+  /** The operator has chosen to continue without a backup. */
   readonly skipBackup: boolean;
   /** When this request was first attempted, if it is resumed; in ms since the epoch. */
   readonly firstAttemptAt: number | undefined;
@@ -20,18 +20,18 @@ export interface BackupFirst {
   readonly warnings: readonly Problem[];
 }
 
-/** How long a resumed operation keeps using the backup that it has made, in ms. */
-const freshFor = 60 * 60_000;
+/** How long a resumed operation reuses its own backup, in ms. */
+const maxBackupAgeMs = 60 * 60_000;
 
 const none: BackupFirst = { steps: [], refused: [], warnings: [] };
 
-/** Decides on the backup before an operation. Only one that an earlier attempt at the same request has made is used again. */
+/** Plans the backup before an operation. A backup is reused only if an earlier attempt of the same request took it. */
 export function backupFirst(cluster: FoundCluster, { policy, skipBackup, firstAttemptAt, now }: BackupFirstOptions): BackupFirst {
   const hasNoData = kubeSystemOf(cluster) === undefined || cluster.isEnded === true || cluster.state.kind === 'absent';
   if (policy === 'none' || hasNoData) return none;
   const latest = cluster.backups.at(-1)?.name ?? '';
   if (skipBackup) return { ...none, warnings: [problem('backup.skipped', { latest })] };
-  const since = Math.max(firstAttemptAt ?? Infinity, now - freshFor);
+  const since = Math.max(firstAttemptAt ?? Infinity, now - maxBackupAgeMs);
   if (cluster.backups.some(({ name, tested }) => timeOf(name) >= since && timeOf(name) <= now && tested !== false)) return none;
   const planned = backupOf(cluster, nameAt(new Date(now)));
   if (!('refused' in planned)) return { ...none, steps: planned };

@@ -14,11 +14,14 @@ import { testRestore } from './test-restore.ts';
 import type { CleanupStep, FoundCluster } from '../../operation.ts';
 import { secondsFor } from '../../../cluster/backups/backup.ts';
 
-/** The names of the backups that a step brings into the workspace. */
+/** The names of the backups that a step copies to the workspace. */
 export const backupsIn = ({ resources }: StepDraft): string[] =>
   resources.flatMap((one) => (one.kind === 'backup' ? [one.name] : []));
 
-/** A backup that does not finish leaves no unencrypted snapshot on its master. If the master is lost, its next backup removes it. */
+/**
+ * Removes the unencrypted snapshot of an unfinished backup from its master. If the master is unreachable, its next backup removes
+ * it.
+ */
 export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
   drafts.flatMap((draft) =>
     backupsIn(draft).map((name) => ({
@@ -35,7 +38,7 @@ export const snapshotCleanup = (drafts: readonly StepDraft[]): CleanupStep[] =>
     })),
   );
 
-/** Runs a command that writes the file `path`, in a directory without what earlier attempts have left. */
+/** Wraps a command that writes the file `path`, so that it starts with an empty directory. */
 export const writing = (path: string, argv: readonly string[]): string[] => [
   'sh',
   '-c',
@@ -44,21 +47,25 @@ export const writing = (path: string, argv: readonly string[]): string[] => [
   ...argv,
 ];
 
-/** What time limits assume if no member tells its size: the most that etcd recommends, in bytes. */
+/** The database size in bytes that timeouts assume if no member reports one: the maximum that etcd recommends. */
 export const largest = 8 * 1024 ** 3;
 
-/** Free besides the snapshot and what is restored of it, in bytes. */
-const spare = 256 * 1024 * 1024;
+/** The disk space to keep free in addition to the snapshot and its test restore, in bytes. */
+const headroomBytes = 256 * 1024 * 1024;
 
-/** The steps of a backup; the last one copies it into the workspace. Or why no backup is possible now. */
+/** Plans a backup, whose last step copies it to the workspace, or returns why none is possible now. */
 export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { readonly refused: Problem } {
-  const from = whoToAsk(cluster);
-  if (from === undefined) return { refused: problem('backup.no-member', {}) };
-  const { node, size } = from;
+  const source = whoToAsk(cluster);
+  if (source === undefined) return { refused: problem('backup.no-member', {}) };
+  const { node, size } = source;
   const free = mountOf(barqueFiles.snapshots, node.facts.mounts)?.freeBytes;
-  if (free !== undefined && free < 2 * size + spare)
+  if (free !== undefined && free < 2 * size + headroomBytes)
     return {
-      refused: problem('backup.no-room', { path: barqueFiles.snapshots, free, needed: 2 * size + spare }, { host: node.name }),
+      refused: problem(
+        'backup.no-room',
+        { path: barqueFiles.snapshots, free, needed: 2 * size + headroomBytes },
+        { host: node.name },
+      ),
     };
   const path = `${barqueFiles.snapshots}/${name}.db`;
   return [
@@ -88,27 +95,27 @@ export function backupOf(cluster: FoundCluster, name: string): StepDraft[] | { r
   ];
 }
 
-/** The steps after a snapshot was taken: it is restored beside the cluster, and copied into the workspace. */
+/** The steps after a snapshot is taken: a test restore, and the copy to the workspace. */
 export function verifiedAndSaved(cluster: FoundCluster, node: SiteNode, name: string, path: string, size: number): StepDraft[] {
-  const proven: StepDraft = {
+  const verifyStep: StepDraft = {
     phase: 'etcd',
     kind: steps.verifySnapshot,
     node,
     needs: [stepId(steps.takeSnapshot, node)],
     resources: testRestore(cluster.spec, node, path, kubeSystemOf(cluster), size),
   };
-  // clusters made by an earlier Barque have none
-  const isProvable = node.facts.present.includes(node.layout.etcdutl);
+  // clusters created by an earlier Barque version have no etcdutl
+  const canVerify = node.facts.present.includes(node.layout.etcdutl);
   return [
-    ...(isProvable ? [proven] : []),
+    ...(canVerify ? [verifyStep] : []),
     {
       phase: 'etcd',
       kind: steps.keepBackup,
       node,
-      needs: [stepId(isProvable ? steps.verifySnapshot : steps.takeSnapshot, node)],
+      needs: [stepId(canVerify ? steps.verifySnapshot : steps.takeSnapshot, node)],
       resources: [
         { kind: 'backup', name, path },
-        // also what interrupted backups have left
+        // this also removes leftovers of interrupted backups
         { kind: 'absent', path: barqueFiles.snapshots },
       ],
     },
@@ -120,8 +127,8 @@ export const kubeSystemOf = ({ observed, record }: Pick<FoundCluster, 'observed'
   seenIn(observed)?.uid ?? record.seen?.uid;
 
 /**
- * The master whose member is asked: one that serves and does not lead, since it has the least to do. Without a majority, the one that has
- * the most.
+ * Chooses the master to take the snapshot from: a healthy follower, since it has the least load. Without a quorum, it prefers the
+ * highest revision.
  */
 export function whoToAsk({ masters, observed }: FoundCluster): { node: SiteNode; size: number } | undefined {
   const [best] = observed.hosts
@@ -129,8 +136,8 @@ export function whoToAsk({ masters, observed }: FoundCluster): { node: SiteNode;
       const node = masters.find(({ name }) => name === host);
       return node === undefined || etcd === undefined || etcd.learner ? [] : [{ node, etcd }];
     })
-    .sort((a, b) => rankOf(b.etcd) - rankOf(a.etcd) || Number(BigInt(b.etcd.revision) - BigInt(a.etcd.revision)));
+    .sort((a, b) => sourceRank(b.etcd) - sourceRank(a.etcd) || Number(BigInt(b.etcd.revision) - BigInt(a.etcd.revision)));
   return best && { node: best.node, size: best.etcd.dbSize };
 }
 
-const rankOf = ({ hasLeader, leads }: EtcdView): number => (hasLeader ? 2 : 0) + (leads ? 0 : 1);
+const sourceRank = ({ hasLeader, leads }: EtcdView): number => (hasLeader ? 2 : 0) + (leads ? 0 : 1);

@@ -7,13 +7,13 @@ import { secondsFor } from '../../../cluster/backups/backup.ts';
 /** The temporary directory for the test restore of a snapshot. */
 export const testRestoreDirectory = (snapshot: string): string => snapshot.replace(/(\.db)?$/, '.aside');
 
-/** With the lowest priority, and with a time limit. */
+/** A command prefix for the lowest CPU priority and a timeout. */
 export const quietly = (seconds: number): string[] => ['timeout', String(seconds), 'nice', '-n', '19'];
 
 /**
- * Restores a snapshot beside the cluster and has a member of its own serve it, on loopback and to this cluster's clients alone, until it was
- * seen whose data it is.
- * @param kubeSystem the uid that the namespace kube-system must have in it
+ * Restores a snapshot into a temporary directory, and serves it from a temporary etcd member to verify which cluster it belongs
+ * to. The member listens on loopback and accepts only this cluster's clients.
+ * @param kubeSystem the expected uid of the kube-system namespace
  */
 export const testRestore = (
   spec: ClusterSpec,
@@ -26,16 +26,16 @@ export const testRestore = (
   const pki = etcdClientPkiOf(spec, node.layout);
   const { ca } = pki;
   const server = etcdServerFilesOf(spec, node.layout);
-  const aside = testRestoreDirectory(snapshot);
+  const dataDirectory = testRestoreDirectory(snapshot);
   return [
     {
       kind: 'command',
       unit: 'restore-aside',
       argv: [
-        ...['sh', '-c', 'rm -rf "$0" "$0.part" && "$@" && mv "$0.part" "$0"', aside, ...quietly(seconds)],
-        ...[node.layout.etcdutl, 'snapshot', 'restore', snapshot, `--data-dir=${aside}.part`],
+        ...['sh', '-c', 'rm -rf "$0" "$0.part" && "$@" && mv "$0.part" "$0"', dataDirectory, ...quietly(seconds)],
+        ...[node.layout.etcdutl, 'snapshot', 'restore', snapshot, `--data-dir=${dataDirectory}.part`],
       ],
-      done: ['test', '-d', aside],
+      done: ['test', '-d', dataDirectory],
       timeoutSeconds: seconds,
       undo: 'none-needed',
     },
@@ -47,7 +47,7 @@ export const testRestore = (
         seconds,
         ...(spec.etcd.topology === 'stacked' && { pod: `etcd-${node.hostname}` }),
         options: [
-          `--data-dir=${aside}`,
+          `--data-dir=${dataDirectory}`,
           ...['--listen-client-urls=https://127.0.0.1:22379', '--advertise-client-urls=https://127.0.0.1:22379'],
           ...['--listen-peer-urls=https://127.0.0.1:22380', '--client-cert-auth', '--peer-client-cert-auth'],
           ...[`--trusted-ca-file=${ca}`, `--cert-file=${server.certificate}`, `--key-file=${server.key}`],
