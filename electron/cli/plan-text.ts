@@ -1,7 +1,7 @@
 import type { Language } from '../../shared/model/language.ts';
 import { wordsOf } from '../../shared/operations/step-kinds.ts';
 import { changeSummary } from '../../shared/operations/summary.ts';
-import { lineOf } from '../../shared/plan/resources/name.ts';
+import { lineOf } from '../../shared/plan/resources/kind-of.ts';
 import { phaseWords, phases } from '../../shared/plan/phases.ts';
 import type { PlanResult } from '../engine/use-cases/plans.ts';
 

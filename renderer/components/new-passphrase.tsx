@@ -1,6 +1,6 @@
 import { PasswordInput } from '@mantine/core';
 import { useState } from 'react';
-import { isLongEnough, shortestPassphrase } from '../../shared/model/vault-passphrase.ts';
+import { isLongEnough, shortestPassphrase } from '../../shared/model/passphrase.ts';
 import { clusterWords } from '../locales/cluster.ts';
 import { useWords } from '../locales/language.tsx';
 

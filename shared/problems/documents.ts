@@ -1,4 +1,4 @@
-import { exportPassphrase, type PassphraseFault } from '../model/export-passphrase.ts';
+import { exportPassphrase, type PassphraseFault } from '../model/passphrase.ts';
 import { kind } from './define.ts';
 import { because } from './file-faults.ts';
 

@@ -8,7 +8,7 @@ import { emptyDraft, emptyNode, type Draft } from '../../shared/spec/draft/draft
 import { specOf as specOfDraft } from '../../shared/spec/draft/spec.ts';
 import type { ClusterSpec } from '../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../shared/problems/problem.ts';
-import { nameOf } from '../../shared/plan/resources/name.ts';
+import { nameOf } from '../../shared/plan/resources/kind-of.ts';
 import { parseSpec } from '../../shared/spec/parse.ts';
 import type { Engine } from '../../renderer/api/engine.tsx';
 import { bundleOf, clusterUid, factsOf, specOf, planFor } from '../fixtures/site.ts';

@@ -4,7 +4,7 @@ import { concurrently } from '../util/concurrently.ts';
 import { type Deployment, isSatisfied } from './deployment.ts';
 import type { ResourceDiff, ResourceContext } from '../resources/context.ts';
 import { kindOf } from '../resources/kind-of.ts';
-import { nameOf } from '../../../shared/plan/resources/name.ts';
+import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 
 /** The differences between a resource and its host: one line each, and the changed lines of a document. */
 async function describeDifferences(resourceDiff: ResourceDiff, context: ResourceContext): Promise<string[]> {

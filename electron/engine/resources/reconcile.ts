@@ -1,7 +1,7 @@
 import { diskFull } from '../../../shared/causes/host.ts';
 import type { Resource } from '../../../shared/plan/resources/resource.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
-import { nameOf } from '../../../shared/plan/resources/name.ts';
+import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 import type { Ask } from '../node/ask.ts';
 import type { ResourceContext } from './context.ts';
 import { renderAll } from './documents.ts';

@@ -7,7 +7,7 @@ import { Deadline } from '../node/deadline.ts';
 import { read, remove, run } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import { differs, type SlowKind } from './kind.ts';
-import { nameOf } from '../../../shared/plan/resources/name.ts';
+import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 import { idsQuery, runningOf, startsQuery } from './running-containers.ts';
 import { ctr } from '../../../shared/model/host-layout.ts';
 

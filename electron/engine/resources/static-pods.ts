@@ -8,7 +8,7 @@ import { run, type CommandResult } from '../node/verbs.ts';
 import type { Difference, ResourceContext } from './context.ts';
 import type { DiffInput, ReconcileState, SlowKind } from './kind.ts';
 import { stateOf } from './path-state.ts';
-import { nameOf } from '../../../shared/plan/resources/name.ts';
+import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 import { flagsIn, flagsQuery, idsQuery, type Running, runningOf, startsQuery } from './running-containers.ts';
 import { queryKey, type ResourceQuery } from './seen.ts';
 import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';

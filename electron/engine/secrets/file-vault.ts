@@ -1,4 +1,4 @@
-import { isLongEnough, shortestPassphrase } from '../../../shared/model/vault-passphrase.ts';
+import { isLongEnough, shortestPassphrase } from '../../../shared/model/passphrase.ts';
 import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { eraseFile } from '../util/erase-file.ts';
 import { presentCost, type ScryptCost } from './passphrase-key.ts';

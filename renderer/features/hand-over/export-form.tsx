@@ -1,7 +1,7 @@
 import { Button, Checkbox, PasswordInput } from '@mantine/core';
 import { useState, type SubmitEvent } from 'react';
 import { explainInWindow, problem } from '../../../shared/problems/problem.ts';
-import { passphraseFault } from '../../../shared/model/export-passphrase.ts';
+import { passphraseFault } from '../../../shared/model/passphrase.ts';
 import { useAction } from '../../api/use-action.ts';
 import { Panel } from '../../components/panel.tsx';
 import { ProblemList } from '../../components/problem-card.tsx';

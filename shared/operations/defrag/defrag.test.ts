@@ -5,7 +5,7 @@ import { specOf } from '../../../test/fixtures/site.ts';
 import type { EtcdView } from '../../model/observed.ts';
 import { barqueLayout } from '../../model/layout.ts';
 import { planOf } from '../planner/plan.ts';
-import { nameOf } from '../../plan/resources/name.ts';
+import { nameOf } from '../../plan/resources/kind-of.ts';
 import type { FoundCluster, Intent } from '../operation.ts';
 import { defrag } from './defrag.ts';
 import { planWith } from '../queries.fixture.ts';

@@ -6,7 +6,7 @@ import type { HostView } from '../../model/observed.ts';
 import { barqueLayout } from '../../model/layout.ts';
 import { problem } from '../../problems/problem.ts';
 import { planOf } from '../planner/plan.ts';
-import { nameOf } from '../../plan/resources/name.ts';
+import { nameOf } from '../../plan/resources/kind-of.ts';
 import { siteOf } from '../../cluster/site.ts';
 import { type Backup, timeOf } from '../../cluster/backups/backup.ts';
 import type { FoundCluster, Intent } from '../operation.ts';

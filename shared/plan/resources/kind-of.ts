@@ -1,6 +1,6 @@
 import * as all from './kinds.ts';
 import type { ResourceKind } from './resource-kind.ts';
-import type { KindName, ResourceOf } from './resource.ts';
+import type { KindName, Resource, ResourceOf } from './resource.ts';
 
 /** All kinds, by name. */
 export const kinds: { readonly [K in KindName]: ResourceKind<ResourceOf<K>> } = all;
@@ -10,3 +10,12 @@ export const kindOf = <K extends KindName>(resource: ResourceOf<K>): ResourceKin
 const isKind = (name: string): name is KindName => Object.hasOwn(kinds, name);
 /** Looks up a kind by name, for messages that need no resource. Returns undefined if this version does not know it. */
 export const kindNamed = (name: string): ResourceKind<never> | undefined => (isKind(name) ? kinds[name] : undefined);
+
+/** The short name of a resource, for events and problems: `file /etc/hosts`. */
+export function nameOf(resource: Resource): string {
+  const { called = resource.kind, about } = kindOf(resource);
+  return about ? `${called} ${about(resource)}` : called;
+}
+
+/** Formats a resource as one line of a printed plan. */
+export const lineOf = (resource: Resource): string => kindOf(resource).line?.(resource) ?? nameOf(resource);

@@ -1,7 +1,7 @@
 import type { PlannedStep } from '../../contract/plans.ts';
 import { certificate, document, secret } from '../../model/content.ts';
 import type { Plan, Step } from '../../plan/plan.ts';
-import { nameOf } from '../../plan/resources/name.ts';
+import { nameOf } from '../../plan/resources/kind-of.ts';
 
 const digest = `sha256:${'a'.repeat(64)}`;
 const step = (id: Step['id'], phase: Step['phase'], title: Step['title'], rest: Partial<Step>): Step => ({

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { PresentHealth } from '../../../../shared/reports/health.ts';
 import type { ClusterSpec } from '../../../../shared/spec/cluster-spec.ts';
 import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
-import { passphraseFault } from '../../../../shared/model/export-passphrase.ts';
+import { passphraseFault } from '../../../../shared/model/passphrase.ts';
 import { savedCertificates, savedMaterial } from '../../cluster/material/cluster-material.ts';
 import type { Workspace } from '../../workspace/workspace.ts';
 import { contentsOf } from './contents.ts';

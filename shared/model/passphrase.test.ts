@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { passphraseFault } from './export-passphrase.ts';
+import { passphraseFault } from './passphrase.ts';
 
 test.each([
   ['', 'short'],

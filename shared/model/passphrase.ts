@@ -1,3 +1,8 @@
+/** The minimum length of a vault passphrase. */
+export const shortestPassphrase = 8;
+
+export const isLongEnough = (passphrase: string): boolean => Array.from(passphrase).length >= shortestPassphrase;
+
 /** The length limits of an export passphrase. 7-Zip accepts at most 99 bytes for AES in a ZIP. */
 export const exportPassphrase = { shortest: 8, longest: 99 } as const;
 
