@@ -86,7 +86,7 @@ const init: readonly Mutant[] = [
   {
     name: 'guard-not-sent',
     file: 'electron/engine/resources/command.ts',
-    text: 'start(resource.unit, cluster, argv, asked)',
+    text: 'start(resource.unit, cluster, argv, activeGuard)',
     instead: 'start(resource.unit, cluster, argv)',
     killers: ['electron/engine/resources/command.test.ts', 'electron/engine/operations/execute-plan.test.ts'],
   },
@@ -107,7 +107,7 @@ const init: readonly Mutant[] = [
   {
     name: 'irreversible-command-run-twice',
     file: 'electron/engine/resources/command.ts',
-    text: "      if (hasSucceeded(before, context) && resource.undo === 'irreversible') throw notShown(resource, context);\n",
+    text: "      if (hasSucceeded(previous, context) && resource.undo === 'irreversible') throw notVisibleError(resource, context);\n",
     instead: '',
     killers: ['electron/engine/resources/command.test.ts'],
   },
@@ -201,8 +201,8 @@ const ordering: readonly Mutant[] = [
   {
     name: 'unfinished-change-forgotten',
     file: 'electron/engine/cluster/record.ts',
-    text: '{ ...begun, attempted: withAttempt(before, spec) }',
-    instead: 'begun',
+    text: '{ ...started, attempted: withAttempt(before, spec) }',
+    instead: 'started',
     killers: ['electron/engine/simulator/reconfigure.test.ts'],
   },
   {

@@ -9,39 +9,39 @@ const { signal } = new AbortController();
 const secret = 'abcdef.0123456789abcdef';
 type Answer = ReturnType<MemoryNode['run']>;
 
-/** Masters with fixed answers that record the requests. */
-function fleetOf(...answers: ((argv: readonly string[]) => Answer)[]): Fleet & { asked: (readonly string[])[] } {
-  const asked: (readonly string[])[] = [];
+/** Creates masters that return fixed results and record their commands. */
+function fakeFleet(...answers: ((argv: readonly string[]) => Answer)[]): Fleet & { commands: (readonly string[])[] } {
+  const commands: (readonly string[])[] = [];
   const nodes = answers.map((answer, i) => {
     const node = new MemoryNode();
     node.run = (argv) => {
-      asked.push(argv);
+      commands.push(argv);
       return answer(argv);
     };
     return [`m${i + 1}`, node] as const;
   });
-  return { nodes: new Map(nodes), unreachable: [], reconnect: () => Promise.resolve(), close: () => Promise.resolve(), asked };
+  return { nodes: new Map(nodes), unreachable: [], reconnect: () => Promise.resolve(), close: () => Promise.resolve(), commands };
 }
-const says = (output: string) => () => ({ status: 0, output });
+const prints = (output: string) => () => ({ status: 0, output });
 const fails = () => ({ status: 1, errors: 'The connection to the server was refused' });
 const base64 = (text: string) => Buffer.from(text).toString('base64');
 const line = (...fields: string[]) => `${fields.map(base64).join('\t')}\n`;
 
-describe('a token is made', () => {
-  test('by kubeadm on a master, for the given time; the secret is in no argument', async () => {
-    const fleet = fleetOf(says(`${secret}\n`));
+describe('createToken', () => {
+  test('runs kubeadm on a master with the given TTL, and passes no secret as an argument', async () => {
+    const fleet = fakeFleet(prints(`${secret}\n`));
     expect(await createToken(fleet, 1440, signal)).toBe(secret);
-    expect(fleet.asked.flat()).toContain('1440m0s');
-    expect(fleet.asked.flat().join(' ')).not.toContain(secret);
+    expect(fleet.commands.flat()).toContain('1440m0s');
+    expect(fleet.commands.flat().join(' ')).not.toContain(secret);
   });
 
-  test('on the next master if one fails or prints no token', async () => {
-    expect(await createToken(fleetOf(fails, says('W1122 something else'), says(secret)), 60, signal)).toBe(secret);
+  test('tries the next master if one fails or prints no token', async () => {
+    expect(await createToken(fakeFleet(fails, prints('W1122 something else'), prints(secret)), 60, signal)).toBe(secret);
   });
 
-  test('or not at all, with the error of each master and the names of those that did not answer', async () => {
+  test("reports each master's error and the unreachable masters if none succeeds", async () => {
     const unreachable = problem('token.failed', { verb: 'create' }, { host: 'm9' });
-    const error: unknown = await createToken({ ...fleetOf(fails, fails), unreachable: [unreachable] }, 60, signal).catch(
+    const error: unknown = await createToken({ ...fakeFleet(fails, fails), unreachable: [unreachable] }, 60, signal).catch(
       (e: unknown) => e,
     );
     if (!(error instanceof ProblemError)) throw new Error('expected a ProblemError');
@@ -50,43 +50,43 @@ describe('a token is made', () => {
   });
 });
 
-describe('tokens are listed', () => {
-  const ends = '2026-03-01T08:00:00Z';
+describe('listTokens', () => {
+  const expires = '2026-03-01T08:00:00Z';
 
-  test('without their secrets, which are not even requested', async () => {
-    const fleet = fleetOf(says(line('abcdef', ends, 'barque join-command')));
+  test('lists tokens without querying their secrets', async () => {
+    const fleet = fakeFleet(prints(line('abcdef', expires, 'barque join-command')));
     expect(await listTokens(fleet, signal)).toEqual([
       { id: 'abcdef', expires: '2026-03-01T08:00:00.000Z', description: 'barque join-command' },
     ]);
-    expect(fleet.asked.flat().join(' ')).not.toContain('token-secret');
+    expect(fleet.commands.flat().join(' ')).not.toContain('token-secret');
   });
 
-  test('also if there are none, if one never expires, and if a description has unusual characters', () => {
+  test('handles an empty list, a token that never expires, and control characters in a description', () => {
     expect(tokensIn('')).toEqual([]);
     expect(tokensIn(line('abcdef', '', ''))).toEqual([{ id: 'abcdef', expires: undefined, description: '' }]);
     expect(tokensIn(line('abcdef', 'soon', '\x1b[31mred\x1b[0m'))).toEqual([
       { id: 'abcdef', expires: undefined, description: 'red' },
     ]);
-    expect(tokensIn(`${line('NOT AN ID', ends, '')}garbage\n`)).toEqual([]);
+    expect(tokensIn(`${line('NOT AN ID', expires, '')}garbage\n`)).toEqual([]);
   });
 });
 
-describe('a token is deleted', () => {
-  test('by its id; an unknown id is refused', async () => {
-    const fleet = fleetOf((argv) => ({ status: 0, output: argv.includes('get') ? line('abcdef', '', '') : 'deleted' }));
+describe('deleteToken', () => {
+  test('deletes a token by its id, and rejects an unknown id', async () => {
+    const fleet = fakeFleet((argv) => ({ status: 0, output: argv.includes('get') ? line('abcdef', '', '') : 'deleted' }));
     await deleteToken(fleet, 'abcdef', signal);
-    expect(fleet.asked.at(-1)).toContain('abcdef');
+    expect(fleet.commands.at(-1)).toContain('abcdef');
     await expect(deleteToken(fleet, 'zzzzzz', signal)).rejects.toThrow(ProblemError);
-    expect(fleet.asked.at(-1)).not.toContain('zzzzzz');
+    expect(fleet.commands.at(-1)).not.toContain('zzzzzz');
   });
 });
 
-test("the command is the one in Kubernetes' documentation", () => {
+test("joinCommand matches the command in Kubernetes' documentation", () => {
   expect(joinCommand(specOf(), secret, 'sha256:00ff')).toBe(
     `kubeadm join 10.0.0.5:6443 --token ${secret} --discovery-token-ca-cert-hash sha256:00ff`,
   );
 });
 
-test('only masters are used', () => {
+test('mastersOnly removes the workers from a spec', () => {
   expect(mastersOnly(specOf({ masters: 3, workers: 2 })).nodes.map((n) => n.name)).toEqual(['m1', 'm2', 'm3']);
 });

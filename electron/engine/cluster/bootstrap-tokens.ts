@@ -11,7 +11,7 @@ import { type CommandResult, run } from '../node/verbs.ts';
 import { quickKubectl } from './health/kubernetes.ts';
 import { evidenceOf } from '../ssh/evidence.ts';
 
-// Facts: https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/
+// See https://kubernetes.io/docs/reference/access-authn-authz/bootstrap-tokens/
 
 /** A bootstrap token without its secret part. */
 export interface BootstrapToken {
@@ -27,7 +27,7 @@ export const mastersOnly = (spec: ClusterSpec): ClusterSpec => ({
   nodes: spec.nodes.filter((node) => node.roles.includes('master')),
 });
 
-const token = /^[a-z0-9]{6}\.[a-z0-9]{16}$/;
+const tokenPattern = /^[a-z0-9]{6}\.[a-z0-9]{16}$/;
 /** The id of a token, which is not secret. */
 export const tokenId = z.string().regex(/^[a-z0-9]{6}$/);
 
@@ -36,13 +36,12 @@ const kubeadmToken =
   (layout: HostLayout): string[] => [layout.kubeadm, 'token', ...args, '--kubeconfig', layout.adminConf];
 
 /**
- * Creates a token that is valid for this many minutes. kubeadm creates it on a master, and it comes back as output. It is secret
- * and not stored here.
+ * Creates a token with this TTL by running kubeadm on a master. The returned token is secret and is not stored.
  * @throws {ProblemError} `token.failed`, with the error of every master
  */
 export async function createToken(fleet: Fleet, minutes: number, signal: AbortSignal): Promise<string> {
   const argv = kubeadmToken('create', '--ttl', `${minutes}m0s`, '--description', 'barque join-command');
-  const { output } = await onAnyMaster(fleet, 'create', argv, signal, ({ output: text }) => token.test(text.trim()));
+  const { output } = await onAnyMaster(fleet, 'create', argv, signal, ({ output: text }) => tokenPattern.test(text.trim()));
   return output.trim();
 }
 
@@ -68,52 +67,58 @@ export function tokensIn(output: string): BootstrapToken[] {
       const [id = '', expires = '', description = ''] = line
         .split('\t')
         .map((field) => Buffer.from(field, 'base64').toString('utf8'));
-      const [said = ''] = evidenceOf(description, 1);
-      const ends = Date.parse(expires);
+      const [firstLine = ''] = evidenceOf(description, 1);
+      const expiresAt = Date.parse(expires);
       return tokenId.safeParse(id).success
-        ? [{ id, expires: Number.isNaN(ends) ? undefined : new Date(ends).toISOString(), description: said.slice(0, 100) }]
+        ? [
+            {
+              id,
+              expires: Number.isNaN(expiresAt) ? undefined : new Date(expiresAt).toISOString(),
+              description: firstLine.slice(0, 100),
+            },
+          ]
         : [];
     });
 }
 
 /** Deletes a token, so that no node can join with it any more. @throws {ProblemError} `token.unknown`, `token.failed` */
 export async function deleteToken(fleet: Fleet, id: string, signal: AbortSignal): Promise<void> {
-  const known = await listTokens(fleet, signal);
-  if (!known.some((one) => one.id === id)) throw new ProblemError(problem('token.unknown', { id }));
+  const tokens = await listTokens(fleet, signal);
+  if (!tokens.some((one) => one.id === id)) throw new ProblemError(problem('token.unknown', { id }));
   await onAnyMaster(fleet, 'delete', kubeadmToken('delete', id), signal);
 }
 
 /**
- * The `kubeadm join` command for a worker: the endpoint, the token, and the hash of the CA's public key. Where only the nodes know the endpoint by its
- * name, the host is told first where it is.
+ * Builds a worker's `kubeadm join` command from the endpoint, the token and the hash of the CA's public key. If the endpoint's
+ * name resolves only on the nodes, the command first adds it to /etc/hosts.
  */
-export function joinCommand(spec: ClusterSpec, secretToken: string, pin: string): string {
+export function joinCommand(spec: ClusterSpec, secretToken: string, caCertHash: string): string {
   const { address, port } = spec.endpoint;
-  const join = `kubeadm join ${address}:${port} --token ${secretToken} --discovery-token-ca-cert-hash ${pin}`;
+  const join = `kubeadm join ${address}:${port} --token ${secretToken} --discovery-token-ca-cert-hash ${caCertHash}`;
   if (!endpointOf(spec.endpoint).onNodesOnly) return join;
   const lines = masters(spec).map(({ nodeAddress }) => `${nodeAddress} ${address}`);
   return `${commandLine(['printf', '%s\\n', ...lines])} >>/etc/hosts && ${join}`;
 }
 
-/** Tries one master after the other until one succeeds. */
+/** Runs a command on each master in order until it succeeds on one. */
 async function onAnyMaster(
   fleet: Fleet,
   verb: 'create' | 'list' | 'delete',
   argv: (layout: HostLayout) => readonly string[],
   signal: AbortSignal,
-  understood: (answer: CommandResult) => boolean = () => true,
+  isValidResult: (result: CommandResult) => boolean = () => true,
 ): Promise<CommandResult> {
   const failures: Problem[] = [...fleet.unreachable];
   for (const [host, node] of fleet.nodes) {
-    const answer = await askOf(node, argv, signal);
-    if (answer.status === 0 && understood(answer)) return answer;
-    failures.push(problem('token.failed', { verb }, { host, evidence: evidenceOf(answer.errors) }));
+    const result = await runOn(node, argv, signal);
+    if (result.status === 0 && isValidResult(result)) return result;
+    failures.push(problem('token.failed', { verb }, { host, evidence: evidenceOf(result.errors) }));
   }
   const [first = problem('token.failed', { verb }), ...more] = failures;
   throw new ProblemError(first, ...more);
 }
 
-async function askOf(node: Node, argv: (layout: HostLayout) => readonly string[], signal: AbortSignal): Promise<CommandResult> {
-  const [answer] = await node.ask([run(30, argv(node.layout))], signal);
-  return answer;
+async function runOn(node: Node, argv: (layout: HostLayout) => readonly string[], signal: AbortSignal): Promise<CommandResult> {
+  const [result] = await node.ask([run(30, argv(node.layout))], signal);
+  return result;
 }

@@ -9,7 +9,7 @@ import { recordAtBegin } from './record.ts';
 const same = { machineId: 'x' };
 const change = { spec: { clones: 'renew' }, facts: { m1: same, m2: same, w1: same } } as const;
 
-test('clones get ids of their own, and the record has those, so that they do not count as replaced later', () => {
+test('cloned hosts get new machine ids, which the record stores so that the hosts do not later count as replaced', () => {
   const site = siteWith(change);
   const planned = new Map(
     planSite(site).steps.flatMap(({ host, resources }) =>
@@ -26,7 +26,7 @@ test('clones get ids of their own, and the record has those, so that they do not
   ]);
 });
 
-test('nodes of the cluster keep their ids', () => {
+test('nodes that are already in the cluster keep their machine ids', () => {
   const site = siteWith({ ...change, known: { record: recordFor(specOf({ workers: 0 })) } });
   expect([...newMachineIds(site).keys()]).toEqual(['w1']);
   expect(clones.run(site).map(({ problem }) => problem.host)).toEqual(['m2']);

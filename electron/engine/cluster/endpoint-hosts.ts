@@ -8,17 +8,17 @@ import { concurrently } from '../util/concurrently.ts';
 import type { Nodes } from './health/probe.ts';
 
 /**
- * Probes the connected endpoint hosts of a spec and of earlier ones. Changes nothing.
- * @param addresses those that should be unused; a host waits a second for each
+ * Probes the connected endpoint hosts of a spec and of earlier specs. Changes nothing.
+ * @param addresses addresses that should be unused; checking each takes a host one second
  * @throws {ProblemError} as `Node.ask`
  */
 export async function probeEndpointHosts(
-  [spec, ...formerly]: readonly [ClusterSpec, ...ClusterSpec[]],
+  [spec, ...earlierSpecs]: readonly [ClusterSpec, ...ClusterSpec[]],
   nodes: Nodes,
   signal: AbortSignal,
   addresses: readonly string[] = [],
 ): Promise<EndpointHost[]> {
-  const rows = endpointHostRows(spec, ...formerly);
+  const rows = endpointHostRows(spec, ...earlierSpecs);
   const found = await concurrently(rows, Math.max(1, rows.length), async (row): Promise<EndpointHost[]> => {
     const node = nodes.get(row.name);
     if (node === undefined) return [];

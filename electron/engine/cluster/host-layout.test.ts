@@ -9,11 +9,11 @@ import { probesOf } from '../resources/diff.ts';
 import { observeCluster } from './observe.ts';
 import { scanCluster } from './scan/scan-cluster.ts';
 
-/** The first requests that some work sends to a master with another layout. */
+/** Records the first requests that `work` sends to a master with a non-default layout. */
 async function firstRequests(work: (fleet: Fleet, signal: AbortSignal) => Promise<unknown>): Promise<string[]> {
   const sent: string[] = [];
-  const ask: Node['ask'] = (asks) => {
-    sent.push(...asks.flatMap(({ args }) => args));
+  const ask: Node['ask'] = (requests) => {
+    sent.push(...requests.flatMap(({ args }) => args));
     // a probe first reads the clock to start the helper, and ignores the result
     return sent.length === 0 ? Promise.resolve([] as never) : Promise.reject(new Error('recorded'));
   };
@@ -24,15 +24,18 @@ async function firstRequests(work: (fleet: Fleet, signal: AbortSignal) => Promis
   return sent;
 }
 
-test.each(['external', 'stacked'] as const)("observing a master runs the host's own programs (%s etcd)", async (topology) => {
-  const sent = await firstRequests((fleet, signal) => observeCluster(specOf({ topology }), fleet, signal));
-  // the facts before them also look for what an installation of Barque's would have left
-  const commands = sent.slice(sent.indexOf(foreignLayout.etcdctl));
-  expect(commands).toEqual(expect.arrayContaining([foreignLayout.kubectl, `${foreignLayout.kubernetesPki}/apiserver.crt`]));
-  expect(barquePathsIn(commands)).toEqual([]);
-});
+test.each(['external', 'stacked'] as const)(
+  "observing a master uses the binaries of the host's layout (%s etcd)",
+  async (topology) => {
+    const sent = await firstRequests((fleet, signal) => observeCluster(specOf({ topology }), fleet, signal));
+    // skip the facts probe, which also checks for leftovers of a Barque installation
+    const commands = sent.slice(sent.indexOf(foreignLayout.etcdctl));
+    expect(commands).toEqual(expect.arrayContaining([foreignLayout.kubectl, `${foreignLayout.kubernetesPki}/apiserver.crt`]));
+    expect(barquePathsIn(commands)).toEqual([]);
+  },
+);
 
-test("the CIS scan reads the host's own files", async () => {
+test("the CIS scan reads the files of the host's layout", async () => {
   const sent = await firstRequests((fleet, signal) => scanCluster(specOf(), fleet, signal));
   expect(sent).toContain(foreignLayout.kubeletConfig);
   expect(barquePathsIn(sent)).toEqual([]);
@@ -45,7 +48,7 @@ test.each<Resource>([
   { kind: 'no-containers', but: [] },
   { kind: 'restarted', containers: [{ namespace: 'kube-system' }], watch: '/var/lib/barque/restored' },
   { kind: 'static-pods', node: 'm1', pods: [{ component: 'etcd', watch: [], flags: [] }], graceSeconds: 10, timeoutSeconds: 60 },
-])("a $kind resource is observed with the host's own programs", (resource) => {
+])("a $kind resource is observed with the binaries of the host's layout", (resource) => {
   const probes = probesOf([resource], foreignLayout);
   expect(JSON.stringify(probes)).toContain('/usr/bin/');
   expect(barquePathsIn(probes)).toEqual([]);

@@ -26,9 +26,12 @@ const scope: Scope = {
 const record = recordFor(spec);
 const joined = { ...record, nodes: record.nodes.filter(({ name }) => name !== 'w2') };
 
-/** All that other hosts get and all that is signed, if w1 says this of itself. What is said of w1 by its own names is left out. */
-function others(said: Partial<HostFacts>): string {
-  const site = siteOf(spec, clusterUid, factsOfAll(spec, { w1: said }), bundleOf(spec), { record: joined, scope });
+/**
+ * Serializes the other hosts' steps and all signed certificates, given the facts that w1 reports. Omits lines that list w1's own
+ * names.
+ */
+function serializeOtherHosts(reported: Partial<HostFacts>): string {
+  const site = siteOf(spec, clusterUid, factsOfAll(spec, { w1: reported }), bundleOf(spec), { record: joined, scope });
   const renewal = { groups: leafGroups, nodes: names };
   const steps = [...planSite({ ...site, trust }).steps, ...planRenewal(site, renewal, 'in-turns').steps];
   const leaves = [wantedLeaves(site, new Set(['w2']), 'standing'), renewedLeaves(site, renewal)];
@@ -37,8 +40,8 @@ function others(said: Partial<HostFacts>): string {
   );
 }
 
-const taken = ['m1', 'M1 ', 'kubernetes.default.svc', '10.0.0.11', 'registry.k8s.io', 'a b', 'x\n10.0.0.5 m1', '*', ''];
-const name = fc.oneof(fc.constantFrom(...taken), fc.string({ unit: 'binary', maxLength: 70 }));
+const hostileNames = ['m1', 'M1 ', 'kubernetes.default.svc', '10.0.0.11', 'registry.k8s.io', 'a b', 'x\n10.0.0.5 m1', '*', ''];
+const name = fc.oneof(fc.constantFrom(...hostileNames), fc.string({ unit: 'binary', maxLength: 70 }));
 const address = fc.constantFrom('10.0.0.11', '10.0.0.5', '10.1.0.1', '127.0.0.1');
 const facts: fc.Arbitrary<Partial<HostFacts>> = fc.record(
   {
@@ -63,11 +66,11 @@ const facts: fc.Arbitrary<Partial<HostFacts>> = fc.record(
   { requiredKeys: [] },
 );
 
-it('what a node says of itself changes no other node and no certificate of the cluster that it is in', () => {
-  const honest = others({});
+it('the facts that a node reports affect no other node and no certificate of its cluster', () => {
+  const honest = serializeOtherHosts({});
   expect(honest.length).toBeGreaterThan(10_000);
   fc.assert(
-    fc.property(facts, (said) => others(said) === honest),
+    fc.property(facts, (reported) => serializeOtherHosts(reported) === honest),
     { ...hostileCases, numRuns: hostileCases.numRuns / 4 },
   );
 });

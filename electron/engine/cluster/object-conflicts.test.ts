@@ -16,26 +16,26 @@ const follow: Scope = { kind: 'follow', joining: none, started: none, settings: 
 const addOn = (settings: object): readonly Resource[] => applicationOf(applicationSchema.parse(settings)).resources(site);
 const manifest = (content: string): Resource => ({ kind: 'manifest', path: '/a.yaml', content });
 const nfs = (isDefault: boolean) => addOn({ kind: 'nfs', export: 'nas:/data', default: isDefault });
-const marked = (apiVersion: string, kind: string, name: string, isDefault: boolean): Resource => {
+const classManifest = (apiVersion: string, kind: string, name: string, isDefault: boolean): Resource => {
   const annotations = { [`${kind.toLowerCase()}.kubernetes.io/is-default-class`]: `${isDefault}` };
   return manifest(yaml({ apiVersion, kind, metadata: { name, annotations } }));
 };
-const localPath = (isDefault: boolean) => marked('storage.k8s.io/v1', 'StorageClass', 'local-path', isDefault);
+const localPath = (isDefault: boolean) => classManifest('storage.k8s.io/v1', 'StorageClass', 'local-path', isDefault);
 
-interface Held {
+interface FakeObject {
   readonly digest?: string;
   readonly manager?: string;
   readonly isDefault?: boolean;
 }
 
-/** A kubectl for a cluster with these objects, by TYPE/NAME. */
-const having =
-  (objects: Readonly<Record<string, Held>>): MemoryNode['run'] =>
+/** Fakes kubectl for a cluster with these objects, keyed by TYPE/NAME. */
+const fakeKubectl =
+  (objects: Readonly<Record<string, FakeObject>>): MemoryNode['run'] =>
   (argv) => {
-    const asked = argv.slice(argv.indexOf('--') + 1);
+    const targets = argv.slice(argv.indexOf('--') + 1);
     const rows = Object.entries(objects).flatMap(([key, { digest = '', manager = 'helm', isDefault = false }]) => {
       const [type = '', name] = key.split('/');
-      return asked.includes(key) || asked.includes(type) ? [[type.split('.')[0], '', name, digest, manager, isDefault]] : [];
+      return targets.includes(key) || targets.includes(type) ? [[type.split('.')[0], '', name, digest, manager, isDefault]] : [];
     });
     return { status: 0, output: [['List', '', '', '', '', ''], ...rows].map((row) => `${row.join('\t')}\n`).join('') };
   };
@@ -48,24 +48,33 @@ async function blockers(resources: readonly Resource[], run: MemoryNode['run'], 
   return found.map(({ problem: { code, params } }) => [code, params['objects'] ?? params['names']]);
 }
 
-describe('objects that exist', () => {
+describe("existing objects with the names of a manifest's objects", () => {
   const [api, storage] = ['APIService.apiregistration.k8s.io/v1beta1.metrics.k8s.io', 'StorageClass.storage.k8s.io/nfs'];
   const addOns = [...addOn({ kind: 'metrics-server' }), ...nfs(false)];
 
-  test('are named if somebody else made them', async () => {
-    expect(await blockers(addOns, having({ [api]: {}, [storage]: {} }))).toEqual([
+  test('are reported if another manager created them', async () => {
+    expect(await blockers(addOns, fakeKubectl({ [api]: {}, [storage]: {} }))).toEqual([
       ['manifest.not-owned', ['APIService/v1beta1.metrics.k8s.io', 'StorageClass/nfs']],
     ]);
   });
 
   test('may be changed if Barque or its runbook applied them', async () => {
-    expect(await blockers(addOns, having({ [api]: { digest: 'sha256:older' }, [storage]: { manager: 'x barque' } }))).toEqual([]);
+    expect(
+      await blockers(addOns, fakeKubectl({ [api]: { digest: 'sha256:older' }, [storage]: { manager: 'x barque' } })),
+    ).toEqual([]);
   });
 
   test('may be changed if they are namespaces or kubeadm’s', async () => {
     const settings = [kubeProxySettings(site.spec), kubeletSettings(site.spec)].map(manifest);
-    const held = ['Namespace/metrics-server', 'ConfigMap/kube-proxy', 'DaemonSet.apps/kube-proxy', 'ConfigMap/kubelet-config'];
-    expect(await blockers([...addOns, ...settings], having(Object.fromEntries(held.map((key) => [key, {}]))))).toEqual([]);
+    const existing = [
+      'Namespace/metrics-server',
+      'ConfigMap/kube-proxy',
+      'DaemonSet.apps/kube-proxy',
+      'ConfigMap/kubelet-config',
+    ];
+    expect(await blockers([...addOns, ...settings], fakeKubectl(Object.fromEntries(existing.map((key) => [key, {}]))))).toEqual(
+      [],
+    );
   });
 
   const gateways = ['new.example', 'old.example'].map((group) =>
@@ -73,8 +82,8 @@ describe('objects that exist', () => {
   );
   const noType = 'error: the server doesn\'t have a resource type "Gateway"\n';
 
-  test('are found beside kinds that the cluster does not have yet', async () => {
-    const others = having({ 'Gateway.old.example/a': {}, [storage]: {} });
+  test('are found even if other kinds in the query are not defined yet', async () => {
+    const others = fakeKubectl({ 'Gateway.old.example/a': {}, [storage]: {} });
     const run: MemoryNode['run'] = (argv) =>
       argv.includes('Gateway.new.example/a') ? { status: 1, errors: noType } : others(argv);
     expect(await blockers([...gateways, ...nfs(false)], run)).toEqual([
@@ -86,31 +95,31 @@ describe('objects that exist', () => {
     'The connection to the server 10.0.0.10:6443 was refused',
     `couldn't get current server API group list: timeout\n${noType}`,
     `couldn't get resource list for old.example/v1: timeout\n${noType}`,
-  ])('are unknown, and that is a blocker, after %j', async (errors) => {
+  ])('cannot be checked, which is a blocker, after the error %j', async (errors) => {
     expect(await blockers(gateways, () => ({ status: 1, errors }))).toEqual([['manifest.unchecked', undefined]]);
   });
 });
 
-describe('a default class', () => {
+describe('a default StorageClass or IngressClass', () => {
   const ceph = { 'StorageClass.storage.k8s.io/ceph': { isDefault: true } };
   const own = { 'StorageClass.storage.k8s.io/local-path': { digest: 'sha256:older', isDefault: true } };
 
-  test('is not added beside another', async () => {
-    expect(await blockers([localPath(true)], having(ceph))).toEqual([['manifest.second-default', ['ceph', 'local-path']]]);
-    expect(await blockers(nfs(true), having(own))).toEqual([['manifest.second-default', ['local-path', 'nfs']]]);
-    const ingress = marked('networking.k8s.io/v1', 'IngressClass', 'mine', true);
-    expect(await blockers([ingress], having({ 'IngressClass.networking.k8s.io/nginx': { isDefault: true } }))).toEqual([
+  test('is refused if another default exists', async () => {
+    expect(await blockers([localPath(true)], fakeKubectl(ceph))).toEqual([['manifest.second-default', ['ceph', 'local-path']]]);
+    expect(await blockers(nfs(true), fakeKubectl(own))).toEqual([['manifest.second-default', ['local-path', 'nfs']]]);
+    const ingress = classManifest('networking.k8s.io/v1', 'IngressClass', 'mine', true);
+    expect(await blockers([ingress], fakeKubectl({ 'IngressClass.networking.k8s.io/nginx': { isDefault: true } }))).toEqual([
       ['manifest.second-default', ['nginx', 'mine']],
     ]);
-    expect(await blockers([localPath(false)], having(ceph))).toEqual([]);
+    expect(await blockers([localPath(false)], fakeKubectl(ceph))).toEqual([]);
   });
 
-  test('stays one if it is already, and may pass from one add-on to another', async () => {
-    expect(await blockers([localPath(true)], having({ ...ceph, ...own }))).toEqual([]);
-    expect(await blockers([...nfs(true), localPath(false)], having(own))).toEqual([]);
+  test('may stay the default, and may move from one add-on to another', async () => {
+    expect(await blockers([localPath(true)], fakeKubectl({ ...ceph, ...own }))).toEqual([]);
+    expect(await blockers([...nfs(true), localPath(false)], fakeKubectl(own))).toEqual([]);
   });
 
-  test('is only one in a new cluster, which is not asked', async () => {
+  test('must be unique in a new cluster, which is not queried', async () => {
     expect(await blockers([localPath(true), ...nfs(true)], () => expect.unreachable(), site.scope)).toEqual([
       ['manifest.second-default', ['local-path', 'nfs']],
     ]);

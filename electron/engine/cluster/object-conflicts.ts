@@ -9,8 +9,8 @@ import { askExisting } from '../resources/existing-objects.ts';
 import { evidenceOf } from '../ssh/evidence.ts';
 
 /**
- * Blockers for the manifests that a plan would apply, before anything is changed. A cluster that has no API yet, or whose only master is
- * being mended, is asked when each manifest is applied.
+ * Finds ownership conflicts in the manifests that a plan would apply, before anything is changed. If the cluster has no API yet,
+ * or its only master is being repaired, it is checked when each manifest is applied instead.
  */
 export async function objectConflicts(
   { scope, first }: Pick<Site, 'scope' | 'first'>,

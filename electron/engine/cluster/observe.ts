@@ -29,28 +29,28 @@ export interface Observation {
   readonly observed: Observed;
 }
 
-/** The time limit for a program on a master, in seconds. */
-const PATIENCE = 10;
+/** The timeout for a command on a master. */
+const TIMEOUT_SECONDS = 10;
 
 /**
- * Probes the hosts of a spec and asks for the cluster's state at the same time. Every etcd member and every API server is asked
- * directly on its own master. Changes nothing and does not wait: members that do not answer are reported as such.
+ * Probes the hosts of a spec and queries the cluster's state in the same round trip. Every etcd member and API server is queried
+ * directly on its own master. Changes nothing and does not wait: unresponsive members are reported as such.
  * @throws {ProblemError} as `Node.ask`
  */
 export const observeCluster = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> =>
-  lookWith(spec, fleet, () => ({ addresses: [] }), signal);
+  observeWith(spec, fleet, () => ({ addresses: [] }), signal);
 
 /**
- * The same, with the facts that only the checks need. These take time: a host waits a second for an address that nobody has, and measures
- * its disk.
+ * Like `observeCluster`, plus the facts that only preflight checks need. These are slow: a host waits a second for each unused
+ * address, and benchmarks its disk.
  */
 export const observeForPreflight = (spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Observation> =>
-  lookWith(spec, fleet, (row) => ownQueryOf(spec, row), signal);
+  observeWith(spec, fleet, (row) => ownQueryOf(spec, row), signal);
 
-async function lookWith(
+async function observeWith(
   spec: ClusterSpec,
   fleet: Fleet,
-  ownQuery: (row: NodeSpec) => Partial<FactsQuery>,
+  nodeQuery: (row: NodeSpec) => Partial<FactsQuery>,
   signal: AbortSignal,
 ): Promise<Observation> {
   const query = probeQueryOf(spec);
@@ -58,14 +58,14 @@ async function lookWith(
   const hosts = await concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<HostView> => {
     const node = fleet.nodes.get(row.name);
     if (node === undefined) return { host: row.name, reached: false, signs: [], completed: false, kubeadmStarted: false };
-    const seen = await lookAtHost(spec, row, node, { ...query, ...ownQuery(row) }, signal);
-    facts.set(row.name, seen.facts);
-    return seen.view;
+    const result = await observeHost(spec, row, node, { ...query, ...nodeQuery(row) }, signal);
+    facts.set(row.name, result.facts);
+    return result.view;
   });
   return { facts, observed: { at: Date.now(), hosts } };
 }
 
-async function lookAtHost(
+async function observeHost(
   spec: ClusterSpec,
   row: NodeSpec,
   node: Node,
@@ -74,35 +74,35 @@ async function lookAtHost(
 ): Promise<{ facts: HostFacts; view: HostView }> {
   const { master, nodeAddress, storage } = resolveNode(spec, row);
   const { layout } = node;
-  const members = [...new Set([...leftoverPaths, `${storage.etcd}/member`])];
-  const paths = [...new Set([...query.paths, ...members, barqueFiles.completed, layout.etcdutl])];
+  const tracePaths = [...new Set([...leftoverPaths, `${storage.etcd}/member`])];
+  const paths = [...new Set([...query.paths, ...tracePaths, barqueFiles.completed, layout.etcdutl])];
   const probed = master
-    ? await probeWith(node, { ...query, paths }, [look('kubeadm'), ...questionsFor(spec, layout, nodeAddress)], signal)
+    ? await probeWith(node, { ...query, paths }, [look('kubeadm'), ...masterRequests(spec, layout, nodeAddress)], signal)
     : await probeWith(node, { ...query, paths }, [look('kubeadm')], signal);
   const { facts, answers } = probed;
-  const [kubeadm, ...asked] = answers;
+  const [kubeadm, ...masterResults] = answers;
   return {
     facts,
     view: {
       host: row.name,
       reached: true,
       ...(facts.cluster !== undefined && { mark: facts.cluster }),
-      signs: members.filter((path) => facts.present.includes(path)),
+      signs: tracePaths.filter((path) => facts.present.includes(path)),
       completed: facts.present.includes(barqueFiles.completed),
       kubeadmStarted: kubeadm.state !== 'none',
       machineId: facts.machineId,
-      ...(asked.length !== 0 && masterView(spec, layout, asked)),
+      ...(masterResults.length !== 0 && parseMasterView(spec, layout, masterResults)),
     },
   };
 }
 
-type Answers = Results<ReturnType<typeof questionsFor>>;
+type MasterResults = Results<ReturnType<typeof masterRequests>>;
 
-/** The answers of a master's own etcd member and API server. */
-function masterView(
+/** Parses the responses of a master's own etcd member and API server. */
+function parseMasterView(
   spec: ClusterSpec,
   layout: HostLayout,
-  [status, list, api, ...certificates]: Answers,
+  [status, list, api, ...certificates]: MasterResults,
 ): Pick<HostView, 'etcd' | 'api' | 'expired'> {
   const etcd = etcdViewOf(status.output, list.output);
   const expired = servingCertificates(spec, layout).filter((_, i) => hasExpired(certificates[i]));
@@ -112,12 +112,10 @@ function masterView(
 /** The certificates of an API server and of an etcd member. */
 const servingCertificates = (spec: ClusterSpec, layout: HostLayout) =>
   [`${layout.kubernetesPki}/apiserver.crt`, etcdServerFilesOf(spec, layout).certificate] as const;
-/** In bytes; a certificate has a few thousand. */
-const LARGEST = 64 * 1024;
+/** A certificate has only a few thousand bytes. */
+const MAX_CERTIFICATE_BYTES = 64 * 1024;
 
-/**
- * Whether a certificate has expired or is not valid yet, by this computer's clock; false for anything that is not a certificate.
- */
+/** Whether a certificate has expired by the clock of the operator's machine; false for anything that is not a certificate. */
 function hasExpired(pem: Buffer | undefined): boolean {
   if (pem === undefined) return false;
   try {
@@ -127,16 +125,16 @@ function hasExpired(pem: Buffer | undefined): boolean {
   }
 }
 
-const questionsFor = (spec: ClusterSpec, layout: HostLayout, nodeAddress: string) => {
+const masterRequests = (spec: ClusterSpec, layout: HostLayout, nodeAddress: string) => {
   const pki = etcdClientPkiOf(spec, layout);
   const { etcdctl } = layout;
   const [server, member] = servingCertificates(spec, layout);
   return [
-    run(PATIENCE, [etcdctl, ...etcdOwnStatusQuery(pki)]),
-    run(PATIENCE, [etcdctl, ...etcdMembersQuery(pki)]),
-    // well beyond what its two requests wait for an API server that hangs
-    run(2 * PATIENCE, quickKubectl(layout, '--server', `https://${nodeAddress}:${apiPort(spec)}`, ...clusterQuery)),
-    read(server, LARGEST),
-    read(member, LARGEST),
+    run(TIMEOUT_SECONDS, [etcdctl, ...etcdOwnStatusQuery(pki)]),
+    run(TIMEOUT_SECONDS, [etcdctl, ...etcdMembersQuery(pki)]),
+    // well above the request timeouts of kubectl's two requests to a hanging API server
+    run(2 * TIMEOUT_SECONDS, quickKubectl(layout, '--server', `https://${nodeAddress}:${apiPort(spec)}`, ...clusterQuery)),
+    read(server, MAX_CERTIFICATE_BYTES),
+    read(member, MAX_CERTIFICATE_BYTES),
   ] as const;
 };

@@ -10,19 +10,19 @@ import type { ClusterObserver } from './watch.ts';
 import { withEndpointHosts } from '../../../shared/spec/endpoint-hosts.ts';
 
 /**
- * Looks at the hosts of the latest deployment, whichever these are at the time. A host is connected to when it is first looked at,
- * and stays connected.
+ * Creates an observer for the hosts of the latest deployment; each poll reads the spec again. A host is connected on its first
+ * poll and stays connected.
  * @throws {ProblemError} `workspace.broken` before the first deployment
  */
 export async function clusterObserver(
   workspace: Workspace,
-  reach: ConnectOptions,
+  connectOptions: ConnectOptions,
   isBusy: () => boolean,
 ): Promise<ClusterObserver> {
-  const { open, reconnect, close } = reaching(specIn(await presentSpec(workspace)), reach);
+  const { open, reconnect, close } = reaching(specIn(await presentSpec(workspace)), connectOptions);
   const nodes = new Map<string, Node>();
   let unreachable: readonly Problem[] = [];
-  /** Where each row's host was when it was first tried. */
+  /** Each node's address when it was first tried. */
   const addresses = new Map<string, string>();
   const forget = (hosts: readonly string[]): void => {
     for (const host of hosts) nodes.delete(host);
@@ -31,11 +31,11 @@ export async function clusterObserver(
   return {
     look: async (signal) => {
       const spec = specIn(await presentSpec(workspace));
-      // a node that was removed or replaced must not be judged by its former host
+      // a removed or replaced node must not be observed through its former host
       const hosts = withEndpointHosts(spec).nodes;
-      const now = new Map(hosts.map(({ name, address, port }) => [name, `${address} ${port}`]));
-      forget([...addresses].filter(([name, address]) => now.get(name) !== address).map(([name]) => name));
-      for (const [name, address] of now) addresses.set(name, address);
+      const currentAddresses = new Map(hosts.map(({ name, address, port }) => [name, `${address} ${port}`]));
+      forget([...addresses].filter(([name, address]) => currentAddresses.get(name) !== address).map(([name]) => name));
+      for (const [name, address] of currentAddresses) addresses.set(name, address);
       const known = new Set([...nodes.keys(), ...unreachable.map(({ host }) => host)]);
       const rows = hosts.filter(({ name }) => !known.has(name));
       try {

@@ -22,29 +22,29 @@ import { lostEndpointHosts } from '../../../shared/cluster/endpoint-hosts.ts';
 import { endpointHostAddresses } from '../../../shared/spec/endpoint-hosts.ts';
 
 /**
- * The workspace's record of its cluster. Workspaces from earlier versions have none: then it is derived from the last applied
- * spec, and the node names from Kubernetes and the workspace's own certificates. For an existing cluster a host's own claim about
- * its name is never used.
+ * Loads the workspace's record of its cluster. Workspaces from earlier versions have none: it is then derived from the last
+ * applied spec, with node names from Kubernetes and the workspace's certificates. For an existing cluster, the name that a host
+ * reports for itself is never trusted.
  * @throws {ProblemError} `cluster.identity-unknown`, for every node whose name cannot be determined
  */
 export async function recordOf(workspace: Workspace, { observed, facts }: Observation): Promise<ClusterRecord | undefined> {
-  const kept = await readRecord(workspace.dir);
-  if (kept !== undefined || !(await isFromEarlier(workspace.dir))) return kept;
+  const stored = await readRecord(workspace.dir);
+  if (stored !== undefined || !(await isFromEarlier(workspace.dir))) return stored;
   const spec = specIn(await workspace.readSpec());
-  const stands = await hasSucceeded(workspace);
+  const isDeployed = await hasSucceeded(workspace);
   const problems: Problem[] = [];
   const nodes: NodeIdentity[] = [];
   for (const row of spec.nodes) {
-    const found = stands ? undefined : facts.get(row.name)?.hostname.trim().toLowerCase();
-    const name = (await nameOf(workspace, row, observed)) ?? found;
+    const reportedName = isDeployed ? undefined : facts.get(row.name)?.hostname.trim().toLowerCase();
+    const name = (await findNodeName(workspace, row, observed)) ?? reportedName;
     if (name === undefined)
       problems.push(problem('cluster.identity-unknown', { address: nodeAddressOf(row) }, { host: row.name }));
-    else nodes.push(identity(spec, row, name, stands, observed));
+    else nodes.push(identity(spec, row, name, isDeployed, observed));
   }
   throwAll(problems);
-  const founder = nodes.find((node) => node.master)?.name ?? '';
+  const firstMaster = nodes.find((node) => node.master)?.name ?? '';
   const left = [...(await skippedInLatest(workspace))];
-  return { schema: recordSchema, stage: stands ? 'standing' : 'founding', founder, nodes, spec, left };
+  return { schema: recordSchema, stage: isDeployed ? 'standing' : 'founding', founder: firstMaster, nodes, spec, left };
 }
 
 /** Whether any run of the workspace has succeeded. */
@@ -58,19 +58,22 @@ async function hasSucceeded(workspace: Workspace): Promise<boolean> {
 
 export const nodeAddressOf = (row: NodeSpec): string => row.nodeAddress ?? row.address;
 
-const nameOf = async (workspace: Workspace, row: NodeSpec, observed: Observed): Promise<string | undefined> =>
-  row.hostname ?? nodeObjectOf(row, observed)?.name ?? (await certifiedName(workspace, row.name));
+const findNodeName = async (workspace: Workspace, row: NodeSpec, observed: Observed): Promise<string | undefined> =>
+  row.hostname ?? nodeObjectOf(row, observed)?.name ?? (await readNameFromCertificate(workspace, row.name));
 
-/** The Node object of a row, by its address. */
+/** Finds the Node object for a node of the spec, by its address. */
 export const nodeObjectOf = (row: NodeSpec, { hosts }: Observed): KubeNode | undefined =>
   hosts
     .flatMap(({ api }) => (api?.kind === 'answers' ? api.nodes : []))
     .find(({ address, name }) => address === nodeAddressOf(row) && hostname.safeParse(name).success);
 
-/** The name in a certificate that the workspace signed for a node: its kubelet's client certificate, or its etcd member's. */
-async function certifiedName(workspace: Workspace, node: string): Promise<string | undefined> {
-  const own = [pkiNames.kubelet(node), pkiNames.etcdPeer(node)].map((names) => names.certificate);
-  for (const file of own) {
+/**
+ * Reads a node's name from a certificate that the workspace issued for it: its kubelet's client certificate, or its etcd
+ * member's.
+ */
+async function readNameFromCertificate(workspace: Workspace, node: string): Promise<string | undefined> {
+  const files = [pkiNames.kubelet(node), pkiNames.etcdPeer(node)].map((names) => names.certificate);
+  for (const file of files) {
     const pem = await readOwn(join(workspace.pki, file));
     if (pem === undefined) continue;
     const [, name = ''] = /CN=(?:system:node:)?([^,/\n]+)/.exec(describe(pem).subject) ?? [];
@@ -85,15 +88,15 @@ export function identity(spec: ClusterSpec, row: NodeSpec, name: string, joined:
   return { name: row.name, hostname: name, nodeAddress, master, storage, ...(machineId !== undefined && { machineId }), joined };
 }
 
-const identityWith =
-  (renewed: ReadonlyMap<string, string>) =>
+const identityBuilder =
+  (newIds: ReadonlyMap<string, string>) =>
   ({ name, hostname: host, nodeAddress, master, storage, facts }: SiteNode): NodeIdentity => ({
     name,
     hostname: host,
     nodeAddress,
     master,
     storage,
-    machineId: renewed.get(name) ?? facts.machineId,
+    machineId: newIds.get(name) ?? facts.machineId,
     joined: false,
   });
 
@@ -103,27 +106,27 @@ const identityWith =
  */
 export function recordAtBegin(site: Site, before: ClusterRecord | undefined): ClusterRecord {
   const { scope, spec, nodes, first } = site;
-  const identityOfNode = identityWith(newMachineIds(site));
+  const toIdentity = identityBuilder(newMachineIds(site));
   if (before === undefined || (scope.kind === 'create' && !scope.founded))
     return {
       schema: recordSchema,
       stage: 'preparing',
       founder: first.name,
-      nodes: nodes.map(identityOfNode),
+      nodes: nodes.map(toIdentity),
       spec,
     };
   const rows = new Set(spec.nodes.map(({ name }) => name));
   // the identity of a node can be corrected until it has joined
-  const latest = (node: NodeIdentity) => nodes.find(({ name }) => name === node.name && !node.joined);
-  const kept = before.nodes
+  const findUnjoined = (node: NodeIdentity) => nodes.find(({ name }) => name === node.name && !node.joined);
+  const retained = before.nodes
     .filter((node) => rows.has(node.name))
     .map((node) => {
-      const now = latest(node);
-      return now === undefined ? node : identityOfNode(now);
+      const siteNode = findUnjoined(node);
+      return siteNode === undefined ? node : toIdentity(siteNode);
     });
-  const added = nodes.filter(({ name }) => !kept.some((node) => node.name === name)).map(identityOfNode);
-  const begun = { ...before, nodes: [...kept, ...added] };
-  return scope.kind === 'follow' && scope.settings.size > 0 ? { ...begun, attempted: withAttempt(before, spec) } : begun;
+  const added = nodes.filter(({ name }) => !retained.some((node) => node.name === name)).map(toIdentity);
+  const started = { ...before, nodes: [...retained, ...added] };
+  return scope.kind === 'follow' && scope.settings.size > 0 ? { ...started, attempted: withAttempt(before, spec) } : started;
 }
 
 const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): ClusterSpec[] =>
@@ -132,26 +135,26 @@ const withAttempt = ({ attempted = [] }: ClusterRecord, spec: ClusterSpec): Clus
 /** The record after a successful deployment. */
 export const recordAtEnd = (
   site: Site,
-  begun: ClusterRecord,
+  started: ClusterRecord,
   { seen, left }: Pick<ClusterRecord, 'seen' | 'left'>,
 ): ClusterRecord => {
   const reached = new Set(site.nodes.map(({ name }) => name));
-  // changes that an offline node has missed are still pending
-  const owed = (begun.left ?? []).filter((step) => site.away.some(({ name }) => step.endsWith(`/${name}`)));
-  // a lost host cannot come back at an address that another one has now
+  // steps that an unreachable node has missed are still pending
+  const pendingSteps = (started.left ?? []).filter((step) => site.away.some(({ name }) => step.endsWith(`/${name}`)));
+  // a lost host cannot return to an address that another host now uses
   const inUse = new Set([...site.masters.map(({ nodeAddress }) => nodeAddress), ...endpointHostAddresses(site.spec)]);
   const lost = lostEndpointHosts(site).map(({ nodeAddress }) => nodeAddress);
-  const gone = [...new Set([...(begun.gone ?? []), ...lost])].filter((address) => !inUse.has(address));
+  const gone = [...new Set([...(started.gone ?? []), ...lost])].filter((address) => !inUse.has(address));
   return {
-    ...begun,
+    ...started,
     attempted: undefined,
     stage: 'standing',
     spec: site.spec,
-    nodes: begun.nodes.map((node) =>
+    nodes: started.nodes.map((node) =>
       reached.has(node.name) && !node.joined ? { ...node, joined: true, joinedAt: Date.now() } : node,
     ),
-    left: [...new Set([...(left ?? []), ...owed])],
-    ...((begun.gone !== undefined || gone.length > 0) && { gone }),
+    left: [...new Set([...(left ?? []), ...pendingSteps])],
+    ...((started.gone !== undefined || gone.length > 0) && { gone }),
     ...(seen && { seen }),
   };
 };

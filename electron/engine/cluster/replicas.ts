@@ -11,19 +11,19 @@ import { put, read } from '../node/verbs.ts';
 import { saveRecord, recordText } from '../workspace/record.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
-/** In bytes: the record of thousands of nodes. */
-const LARGEST = 16 * 1024 * 1024;
+/** Large enough for the record of thousands of nodes. */
+const MAX_FILE_BYTES = 16 * 1024 * 1024;
 
-/** A replica with its whole record; that is undefined if it has a newer format. */
+/** A master's replica of the record. `record` returns undefined if it has a newer format. */
 export interface ReadReplica extends Replica {
   readonly record: () => ClusterRecord | undefined;
 }
 
-/** Later formats keep this part, so that this release sees that it is behind. */
-const stamped = z.object({ generations: z.array(generation).min(1) });
+/** Later record formats keep this field, so that this release can detect that it is behind. */
+const withGenerations = z.object({ generations: z.array(generation).min(1) });
 
 /**
- * Reads the replicas on those of these hosts that were reached and have the cluster's mark, in one round trip each.
+ * Reads the record replicas on the reachable masters that have the cluster's marker, in one round trip each.
  * @param uid undefined for any cluster
  */
 export async function readReplicas(
@@ -32,22 +32,26 @@ export async function readReplicas(
   { nodes }: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
 ): Promise<ReadReplica[]> {
-  const asks = [read(barqueFiles.mark, 100), read(barqueFiles.record, LARGEST), read(barqueFiles.applied, LARGEST)] as const;
+  const requests = [
+    read(barqueFiles.mark, 100),
+    read(barqueFiles.record, MAX_FILE_BYTES),
+    read(barqueFiles.applied, MAX_FILE_BYTES),
+  ] as const;
   // the masters mostly have the same text, and a large spec takes time to parse
   const specs = new Map<string, ClusterSpec | undefined>();
-  const specOf = (text: string): ClusterSpec | undefined => {
-    if (!specs.has(text)) specs.set(text, clusterSpec.safeParse(yamlIn(text)).data);
+  const parseSpec = (text: string): ClusterSpec | undefined => {
+    if (!specs.has(text)) specs.set(text, clusterSpec.safeParse(tryParseYaml(text)).data);
     return specs.get(text);
   };
   const found = masters.map(async (host): Promise<ReadReplica[]> => {
-    const [mark, record, applied] = (await nodes.get(host)?.ask(asks, signal)) ?? [];
-    if (mark === undefined || (uid !== undefined && mark.toString('utf8').trim() !== uid)) return [];
+    const [clusterMarker, record, applied] = (await nodes.get(host)?.ask(requests, signal)) ?? [];
+    if (clusterMarker === undefined || (uid !== undefined && clusterMarker.toString('utf8').trim() !== uid)) return [];
     const json = record && jsonIn(record.toString('utf8'));
     return [
       {
         host,
-        generation: record && (stamped.safeParse(json).data?.generations.at(-1) ?? 'unreadable'),
-        applied: applied && specOf(applied.toString('utf8')),
+        generation: record && (withGenerations.safeParse(json).data?.generations.at(-1) ?? 'unreadable'),
+        applied: applied && parseSpec(applied.toString('utf8')),
         record: () => clusterRecord.safeParse(json).data,
       },
     ];
@@ -55,7 +59,7 @@ export async function readReplicas(
   return (await Promise.all(found)).flat();
 }
 
-function yamlIn(text: string): unknown {
+function tryParseYaml(text: string): unknown {
   try {
     return load(text);
   } catch {
@@ -65,7 +69,8 @@ function yamlIn(text: string): unknown {
 
 /** The replica with the highest generation; undefined if none has one. */
 export function newestIn(replicas: readonly ReadReplica[]): ReadReplica | undefined {
-  const numberOf = ({ generation: held }: Replica): number => (typeof held === 'object' ? held.number : 0);
+  const numberOf = ({ generation: replicaGeneration }: Replica): number =>
+    typeof replicaGeneration === 'object' ? replicaGeneration.number : 0;
   return replicas.filter((replica) => numberOf(replica) > 0).sort((a, b) => numberOf(b) - numberOf(a))[0];
 }
 
@@ -79,16 +84,16 @@ export class RecordStore {
     private readonly workspace: Workspace,
     private readonly fleet: Pick<Fleet, 'nodes'>,
     private readonly author: Omit<Generation, 'number'>,
-    found: ClusterRecord | undefined,
+    initial: ClusterRecord | undefined,
   ) {
-    this.#current = found;
+    this.#current = initial;
   }
 
   get current(): ClusterRecord | undefined {
     return this.#current;
   }
 
-  /** Stores a record in the workspace; as a new generation, if other copies must know of the change. */
+  /** Saves a record in the workspace, as a new generation if the change must reach the other copies. */
   async keep(record: ClusterRecord): Promise<void> {
     const generations = this.#current?.generations;
     const next = differ(this.#current, record)
@@ -100,20 +105,21 @@ export class RecordStore {
 
   /**
    * Sends the record to the masters that are behind. The caller holds their leases.
-   * @returns the problems of the masters, unless most of them have it now: one full disk must not prevent that master's removal
+   * @returns the masters' problems, or none if a majority now has the record: one full disk must not prevent that master's
+   * removal
    */
   async replicate(signal: AbortSignal): Promise<Problem[]> {
     const record = this.#current;
-    const own = generationOf(record);
-    if (record === undefined || own === undefined) return [];
+    const latest = generationOf(record);
+    if (record === undefined || latest === undefined) return [];
     const content = Buffer.from(recordText(record));
-    const isBehind = ({ generation: held }: Replica): boolean =>
-      typeof held !== 'object' || held.number !== own.number || held.run !== own.run;
+    const isBehind = ({ generation: replicaGeneration }: Replica): boolean =>
+      typeof replicaGeneration !== 'object' || replicaGeneration.number !== latest.number || replicaGeneration.run !== latest.run;
     const results = await Promise.all(
       mastersIn(record).map(async (host): Promise<readonly Problem[] | undefined> => {
         try {
           const [replica] = await readReplicas(this.workspace.cluster.uid, [host], this.fleet, signal);
-          // `secret` is synced to the disk, and leaves no copy
+          // `secret` syncs the file to disk and keeps no backup copy
           if (replica && isBehind(replica))
             await this.fleet.nodes.get(host)?.ask([put(barqueFiles.record, 0o600, content, 'secret')], signal);
           return replica && [];

@@ -26,7 +26,7 @@ import { assess, type Assessment, type Evidence } from '../../../shared/health/a
 import { examine } from './examine/examine.ts';
 import { probeEndpointHosts } from './endpoint-hosts.ts';
 
-/** A status, with what a repair and a preflight need of its health check. */
+/** A cluster's status, plus the health details that repair and preflight need. */
 export interface Checked {
   readonly status: ClusterStatus;
   /** Undefined until a deployment has finished. */
@@ -34,8 +34,7 @@ export interface Checked {
 }
 
 /**
- * Asks for the state of the cluster once; changes nothing and does not wait. A host that is lost in between counts as not
- * reached.
+ * Queries the cluster's status once; changes nothing and does not wait. A host that is lost meanwhile counts as unreachable.
  * @throws {ProblemError} `cluster.identity-unknown`
  */
 export async function statusOf(
@@ -53,8 +52,8 @@ export async function statusOf(
 }
 
 /**
- * The one health check, behind the status and before every operation.
- * @param known what an operation has observed already, with the record that it works on
+ * Runs the cluster health check that both the status and every operation's preflight use.
+ * @param known what an operation has already observed, and the record that it works on
  * @throws {ProblemError} `cluster.identity-unknown`
  */
 export async function checkCluster(
@@ -64,35 +63,39 @@ export async function checkCluster(
   signal: AbortSignal,
   known?: { readonly look?: Observation; readonly record: ClusterRecord },
 ): Promise<Checked> {
-  // before the hosts are asked: a shutdown may end meanwhile. A damaged run must not hide the status.
+  // read before querying the hosts, because a shutdown may finish meanwhile; a damaged run must not hide the status
   const condition = await conditionOf(workspace).catch(() => undefined);
-  const [{ look, record, examined, ...sight }] = await withoutFaulty(fleet, new Set(fleet.nodes.keys()), async (hosts) => {
-    const look = hosts === fleet && known?.look ? known.look : await observeCluster(spec, hosts, signal);
-    const record = known?.record ?? (await recordOf(workspace, look));
-    // one after the other: a second request at a time opens another session, with its own sudo, on every host
-    const seen = await seenBy(spec, hosts, look, signal);
-    const examined = record?.stage === 'standing' ? await examine(workspace, record, look, hosts, signal) : undefined;
-    return { ...seen, look, record, examined };
-  });
+  const [{ observation, record, examined, ...details }] = await withoutFaulty(
+    fleet,
+    new Set(fleet.nodes.keys()),
+    async (hosts) => {
+      const observation = hosts === fleet && known?.look ? known.look : await observeCluster(spec, hosts, signal);
+      const record = known?.record ?? (await recordOf(workspace, observation));
+      // sequentially: concurrent requests would open a second session, with its own sudo, on every host
+      const collected = await collectStatusDetails(spec, hosts, observation, signal);
+      const examined = record?.stage === 'standing' ? await examine(workspace, record, observation, hosts, signal) : undefined;
+      return { ...collected, observation, record, examined };
+    },
+  );
   const expires = await firstToExpire(workspace, spec);
   const { uid } = workspace.cluster;
-  const seen = statusIn(spec, uid, {
-    ...sight,
+  const baseStatus = statusIn(spec, uid, {
+    ...details,
     record,
-    observed: look.observed,
+    observed: observation.observed,
     skipped: [...(await skippedInLatest(workspace))],
-    mounts: new Map([...look.facts].map(([host, { mounts }]) => [host, mounts])),
+    mounts: new Map([...observation.facts].map(([host, { mounts }]) => [host, mounts])),
     backups: (await listBackups(workspace)).map(({ name, kubeSystem }) => ({ name, at: timeOf(name), kubeSystem })),
     ...(expires && { expires }),
   });
-  const status = { ...seen, ...(condition && { condition }) };
+  const status = { ...baseStatus, ...(condition && { condition }) };
   if (record === undefined || examined === undefined) return { status, health: undefined };
-  const evidence: Evidence = { ...examined, cluster: uid, status, record, observed: look.observed };
+  const evidence: Evidence = { ...examined, cluster: uid, status, record, observed: observation.observed };
   const assessment = assess(evidence);
   return { status: { ...status, health: assessment.report }, health: { ...evidence, ...assessment } };
 }
 
-/** Of the certificates in the workspace that a renewal renews. */
+/** Finds the first to expire among the workspace's certificates that a renewal covers. */
 async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<ClusterStatus['expires']> {
   const leaves = summariesOf(spec, await savedCertificates(workspace)).filter(
     ({ name, authority }) => !authority && !isUserCertificate(name),
@@ -103,50 +106,55 @@ async function firstToExpire(workspace: Workspace, spec: ClusterSpec): Promise<C
   return { certificate: name, ...(host !== undefined && { host }), from: notBefore, until: notAfter };
 }
 
-type Sight = Required<Pick<Seen, 'problems' | 'vipHolders' | 'endpointHosts' | 'scheduled' | 'quotas' | 'usages'>>;
+type StatusDetails = Required<Pick<Seen, 'problems' | 'vipHolders' | 'endpointHosts' | 'scheduled' | 'quotas' | 'usages'>>;
 
-async function seenBy(spec: ClusterSpec, fleet: Fleet, look: Observation, signal: AbortSignal): Promise<Sight> {
+async function collectStatusDetails(
+  spec: ClusterSpec,
+  fleet: Fleet,
+  observation: Observation,
+  signal: AbortSignal,
+): Promise<StatusDetails> {
   const { virtualService, virtualAddress = virtualService?.address } = endpointOf(spec.endpoint);
   const masters = spec.nodes.filter((row) => resolveNode(spec, row).master).map(({ name }) => name);
   const endpointHosts = await probeEndpointHosts([spec], fleet.nodes, signal);
   const candidates = virtualService ? endpointHosts.map(({ name }) => name) : masters;
   const vipHolders = virtualAddress === undefined ? [] : await holdersOf(fleet.nodes, candidates, virtualAddress, signal);
-  const scheduled = await scheduledOn(fleet, masters, look.observed.at, signal);
-  const quotas = await quotasOn(fleet, look, signal);
-  const usages = await usagesOn(spec, fleet, look, signal);
+  const scheduled = await queryScheduledBackups(fleet, masters, observation.observed.at, signal);
+  const quotas = await queryQuotas(fleet, observation, signal);
+  const usages = await queryUsages(spec, fleet, observation, signal);
   return { vipHolders, endpointHosts, scheduled, quotas, usages, problems: [...fleet.unreachable] };
 }
 
-async function usagesOn(
+async function queryUsages(
   spec: ClusterSpec,
   { nodes }: Fleet,
   { facts }: Observation,
   signal: AbortSignal,
-): Promise<Sight['usages']> {
-  const asked = spec.nodes.map(async (row) => {
+): Promise<StatusDetails['usages']> {
+  const pending = spec.nodes.map(async (row) => {
     const [answer] = (await nodes.get(row.name)?.ask([run(5, usageQuery)], signal)) ?? [];
     const { storage, master } = resolveNode(spec, row);
     const directories = [storage.containerd, storage.kubelet, ...(master ? [storage.etcd] : [])];
-    const known = facts.get(row.name);
-    return [row.name, answer && known && usageOf(answer.output, known, directories)] as const;
+    const hostFacts = facts.get(row.name);
+    return [row.name, answer && hostFacts && usageOf(answer.output, hostFacts, directories)] as const;
   });
-  return new Map(await Promise.all(asked));
+  return new Map(await Promise.all(pending));
 }
 
-/** The quotas of the members whose status has none. */
-async function quotasOn({ nodes }: Fleet, { observed }: Observation, signal: AbortSignal): Promise<Sight['quotas']> {
-  const asked = observed.hosts
+/** Queries the backend quota of the etcd members whose status does not include it. */
+async function queryQuotas({ nodes }: Fleet, { observed }: Observation, signal: AbortSignal): Promise<StatusDetails['quotas']> {
+  const pending = observed.hosts
     .filter(({ etcd }) => etcd !== undefined && etcd.quota === undefined)
     .map(async ({ host }) => {
       const node = nodes.get(host);
       const [answer] = (await node?.ask([run(5, etcdQuotaQuery(node.layout))], signal)) ?? [];
       return [host, etcdQuotaIn(answer?.output ?? '')] as const;
     });
-  return new Map(await Promise.all(asked));
+  return new Map(await Promise.all(pending));
 }
 
-/** The newest snapshot that these masters have made by themselves, and the age of their timers by their own clocks. */
-async function scheduledOn(
+/** Finds the newest scheduled etcd snapshot on these masters, and the age of their timers by their own clocks. */
+async function queryScheduledBackups(
   { nodes }: Fleet,
   masters: readonly string[],
   now: number,
@@ -154,8 +162,8 @@ async function scheduledOn(
 ): Promise<SeenSchedule> {
   const answers = await Promise.all(
     masters.map(async (host) => {
-      const questions = [run(5, scheduledQuery), paths([unitPath(scheduledBackups.timer)]), run(5, ['date', '+%s'])] as const;
-      const [listed, files, clock] = (await nodes.get(host)?.ask(questions, signal)) ?? [];
+      const requests = [run(5, scheduledQuery), paths([unitPath(scheduledBackups.timer)]), run(5, ['date', '+%s'])] as const;
+      const [listed, files, clock] = (await nodes.get(host)?.ask(requests, signal)) ?? [];
       const timer = files?.[0];
       return { host, listed, age: timer?.type === 'file' ? (Number(clock?.output) - timer.changed) * 1000 : NaN };
     }),

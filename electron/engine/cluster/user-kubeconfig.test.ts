@@ -28,14 +28,14 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-const deployed = () => clusterMaterial({ workspace, site, secrets: (name) => Promise.reject(new Error(name)) }, clock, signal);
-const codesOf = async (work: () => unknown) => {
+const createPki = () => clusterMaterial({ workspace, site, secrets: (name) => Promise.reject(new Error(name)) }, clock, signal);
+const problemCodes = async (work: () => unknown) => {
   const error: unknown = await Promise.resolve()
     .then(work)
     .catch((e: unknown) => e);
   return error instanceof ProblemError ? error.problems.map((p) => p.code) : [];
 };
-const file = z.object({
+const kubeconfigSchema = z.object({
   clusters: z.tuple([z.object({ cluster: z.object({ server: z.string(), 'certificate-authority-data': z.base64() }) })]),
   users: z.tuple([z.object({ user: z.object({ 'client-certificate-data': z.base64(), 'client-key-data': z.base64() }) })]),
 });
@@ -43,14 +43,14 @@ const decoded = (data: string) => Buffer.from(data, 'base64').toString();
 
 describe('a kubeconfig for a user', () => {
   test('contains the user and the groups, is valid for the given days, is signed by the cluster, and only its owner can read it', async () => {
-    const pki = await deployed();
+    const pki = await createPki();
     const { path, notAfter } = await writeUserKubeconfig(workspace, site.spec, alice, clock);
     expect(path).toBe(join(workspace.exports, 'users', 'alice.conf'));
     expect((await stat(path)).mode & 0o777).toBe(0o600);
     expect((await stat(join(workspace.exports, 'users'))).mode & 0o777).toBe(0o700);
     expect(notAfter).toEqual(new Date('2026-02-01T03:04:05Z'));
 
-    const { clusters, users } = file.parse(load(await readFile(path, 'utf8')));
+    const { clusters, users } = kubeconfigSchema.parse(load(await readFile(path, 'utf8')));
     const pem = decoded(users[0].user['client-certificate-data']);
     const authority = new X509Certificate(pki.certificates[pkiNames.kubernetesAuthority.certificate] ?? '');
     expect(inspect(pem).subject).toBe('O=developers, O=ops, CN=alice');
@@ -59,41 +59,43 @@ describe('a kubeconfig for a user', () => {
     expect(decoded(clusters[0].cluster['certificate-authority-data'])).toBe(authority.toString());
   });
 
-  test('is not kept, except for its certificate', async () => {
-    await deployed();
+  test("stores its certificate in the workspace's PKI, but not its key", async () => {
+    await createPki();
     const { path } = await writeUserKubeconfig(workspace, site.spec, alice, clock);
-    const { users } = file.parse(load(await readFile(path, 'utf8')));
-    const kept = await savedMaterial(workspace);
-    expect(kept?.certificates['pki.user.alice.crt']).toBe(decoded(users[0].user['client-certificate-data']));
-    expect(Object.values(kept?.secrets ?? {})).not.toContain(decoded(users[0].user['client-key-data']));
+    const { users } = kubeconfigSchema.parse(load(await readFile(path, 'utf8')));
+    const saved = await savedMaterial(workspace);
+    expect(saved?.certificates['pki.user.alice.crt']).toBe(decoded(users[0].user['client-certificate-data']));
+    expect(Object.values(saved?.secrets ?? {})).not.toContain(decoded(users[0].user['client-key-data']));
   });
 
   test("cannot overwrite the administrator's or be written elsewhere, whatever the user's name is", async () => {
-    await deployed();
+    await createPki();
     const { path } = await writeUserKubeconfig(workspace, site.spec, { ...alice, user: 'system:admin' }, clock);
     expect(path).toBe(join(workspace.exports, 'users', 'system_admin.conf'));
     for (const user of ['', '../x', '.hidden', 'a/b', 'a b', 'a\nb', 'x'.repeat(64)])
-      expect(await codesOf(() => writeUserKubeconfig(workspace, site.spec, { ...alice, user }, clock))).toEqual([
+      expect(await problemCodes(() => writeUserKubeconfig(workspace, site.spec, { ...alice, user }, clock))).toEqual([
         'kubeconfig.name',
       ]);
   });
 
-  test('cannot be made without a CA', async () => {
-    expect(await codesOf(() => writeUserKubeconfig(workspace, site.spec, alice, clock))).toEqual(['kubeconfig.no-authority']);
+  test('cannot be created without a CA', async () => {
+    expect(await problemCodes(() => writeUserKubeconfig(workspace, site.spec, alice, clock))).toEqual([
+      'kubeconfig.no-authority',
+    ]);
   });
 });
 
-describe('warnings before it is made', () => {
-  const said = (change: Partial<typeof alice>) => userFindings({ ...alice, ...change }).map((f) => f.problem.code);
+describe('validating a user kubeconfig request', () => {
+  const warningCodes = (change: Partial<typeof alice>) => userFindings({ ...alice, ...change }).map((f) => f.problem.code);
 
-  test('there are none for a normal user', () => {
-    expect(said({})).toEqual([]);
+  test('warns of nothing for a normal user', () => {
+    expect(warningCodes({})).toEqual([]);
   });
-  test('there is one for system:masters, and one for names that Kubernetes reserves', () => {
-    expect(said({ groups: ['system:masters'] })).toEqual(['kubeconfig.masters']);
-    expect(said({ user: 'system:node:m1', groups: ['system:nodes'] })).toEqual(['kubeconfig.system']);
+  test('warns of system:masters and of names that Kubernetes reserves', () => {
+    expect(warningCodes({ groups: ['system:masters'] })).toEqual(['kubeconfig.masters']);
+    expect(warningCodes({ user: 'system:node:m1', groups: ['system:nodes'] })).toEqual(['kubeconfig.system']);
   });
-  test.each([0, -1, 1.5, 3651, NaN])('%d days are refused', async (days) => {
-    expect(await codesOf(() => said({ days }))).toEqual(['kubeconfig.days']);
+  test.each([0, -1, 1.5, 3651, NaN])('rejects a validity of %d days', async (days) => {
+    expect(await problemCodes(() => warningCodes({ days }))).toEqual(['kubeconfig.days']);
   });
 });

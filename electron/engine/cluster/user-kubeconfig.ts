@@ -26,31 +26,31 @@ export interface UserKubeconfig {
   readonly notAfter: Date;
 }
 
-const name = /^[A-Za-z0-9][A-Za-z0-9@._:-]{0,62}$/;
-const longest = 3650;
+const namePattern = /^[A-Za-z0-9][A-Za-z0-9@._:-]{0,62}$/;
+const maxDays = 3650;
 
 /** Members of this group bypass all authorization. */
-const masters = 'system:masters';
+const mastersGroup = 'system:masters';
 
 /**
- * Warnings about a user before the kubeconfig is made: a certificate cannot be revoked.
+ * Validates a request, and returns warnings before the kubeconfig is created, because a certificate cannot be revoked.
  * @throws {ProblemError} `kubeconfig.name`, `kubeconfig.days`
  */
 export function userFindings({ user, groups, days }: UserRequest): readonly Finding[] {
-  const misnamed = [user, ...groups].filter((one) => !name.test(one));
-  throwAll(misnamed.map((one) => problem('kubeconfig.name', { name: one.slice(0, 80) })));
-  if (!Number.isInteger(days) || days < 1 || days > longest)
-    throw new ProblemError(problem('kubeconfig.days', { days: String(days), longest }));
-  const own = [user, ...groups].filter((one) => one.startsWith('system:') && one !== masters);
+  const invalidNames = [user, ...groups].filter((one) => !namePattern.test(one));
+  throwAll(invalidNames.map((one) => problem('kubeconfig.name', { name: one.slice(0, 80) })));
+  if (!Number.isInteger(days) || days < 1 || days > maxDays)
+    throw new ProblemError(problem('kubeconfig.days', { days: String(days), longest: maxDays }));
+  const reservedNames = [user, ...groups].filter((one) => one.startsWith('system:') && one !== mastersGroup);
   return [
-    ...(groups.includes(masters) ? [problem('kubeconfig.masters', { user, days })] : []),
-    ...(own.length > 0 ? [problem('kubeconfig.system', { names: own })] : []),
+    ...(groups.includes(mastersGroup) ? [problem('kubeconfig.masters', { user, days })] : []),
+    ...(reservedNames.length > 0 ? [problem('kubeconfig.system', { names: reservedNames })] : []),
   ].map((found) => ({ check: 'kubeconfig', ...warning(found) }));
 }
 
 /**
  * Creates a key and a certificate for a user and writes their kubeconfig into the workspace's `exports/users`. Contacts no host.
- * The key is kept nowhere else; the certificate is kept as a record of who has access.
+ * The key is stored nowhere else; the certificate is stored to document who has access.
  * @throws {ProblemError} `kubeconfig.*`, `vault.*`
  */
 export async function writeUserKubeconfig(
@@ -81,7 +81,7 @@ export async function writeUserKubeconfig(
   const file = user.replaceAll(':', '_');
   const directory = join(workspace.exports, 'users');
   await makeOwnDirectory(workspace.dir, directory);
-  // an earlier certificate of the same user stays valid, and in the record
+  // an earlier certificate of the same user stays valid, so its file is kept
   const isFirst = pki?.certificates[userCertificate(file)] === undefined;
   const name = userCertificate(isFirst ? file : `${file}.${clock.getTime()}`);
   await writeDurably(join(workspace.pki, name), leaf.certificate, 0o600);

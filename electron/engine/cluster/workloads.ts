@@ -6,7 +6,7 @@ import type { Fleet } from '../hosts/fleet.ts';
 import { run } from '../node/verbs.ts';
 import { quickKubectl } from './health/kubernetes.ts';
 
-/** Asks an existing cluster about what runs in it, as far as the planned changes depend on that. Changes nothing. */
+/** Queries an existing cluster's workloads, as far as the planned changes depend on them. Changes nothing. */
 export async function askWorkloads(
   site: Site,
   { nodes }: Fleet,
@@ -14,12 +14,12 @@ export async function askWorkloads(
 ): Promise<Pick<Site, 'running' | 'beyondBaseline'>> {
   const { spec, scope, first } = site;
   if (scope.kind !== 'follow') return {};
-  const ask = async (seconds: number, query: readonly string[]) =>
+  const runKubectl = async (seconds: number, query: readonly string[]) =>
     (await nodes.get(first.name)?.ask([run(seconds, quickKubectl(first.layout, ...query))], signal))?.[0];
-  // the only master may be silent because of an earlier attempt, which has asked already
-  const getsStrict = changesHardening(site) && spec.hardening === 'strict' && !scope.ailing.has(first.name);
+  // the only master may be unresponsive because of an earlier attempt, which has already run this query
+  const becomesStrict = changesHardening(site) && spec.hardening === 'strict' && !scope.ailing.has(first.name);
   return {
-    ...(scope.joining.size > 0 && { running: runningImagesIn((await ask(10, daemonSetImagesQuery))?.output ?? '') }),
-    ...(getsStrict && { beyondBaseline: beyondBaselineIn(await ask(120, baselineQuery)) }),
+    ...(scope.joining.size > 0 && { running: runningImagesIn((await runKubectl(10, daemonSetImagesQuery))?.output ?? '') }),
+    ...(becomesStrict && { beyondBaseline: beyondBaselineIn(await runKubectl(120, baselineQuery)) }),
   };
 }

@@ -18,7 +18,7 @@ import { dropLease, showLease, takeLease } from '../node/lease.ts';
 import type { Node } from '../node/node.ts';
 import { observeCluster } from '../cluster/observe.ts';
 import { type ReconnectPolicy, Reconnecting } from '../hosts/reconnect.ts';
-import { boundedOutput } from '../resources/bounded-output.ts';
+import { boundedOutput } from '../resources/output-lines.ts';
 import { reconcile } from '../resources/reconcile.ts';
 import { kindOf } from '../resources/kind-of.ts';
 import { type Journal, openJournal } from '../workspace/journal/journal.ts';

@@ -6,6 +6,6 @@ import { stateOf } from './path-state.ts';
 
 export const absent: QuickKind<AbsentResource> = {
   wants: ({ path }) => ({ paths: [path] }),
-  differences: ({ path }, known) => differs('type', stateOf(known, path).type, 'missing'),
+  differences: ({ path }, current) => differs('type', stateOf(current, path).type, 'missing'),
   changes: ({ path }) => [remove(path, ownershipOf(path))],
 };

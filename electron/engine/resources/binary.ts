@@ -9,13 +9,13 @@ import { differsAs, stateOf } from './path-state.ts';
 import type { Progress } from './progress.ts';
 
 const modeOf = ({ mode = 0o755 }: BinaryResource): number => mode;
-/** The store on the file system where the file is installed, if that is not the usual one. */
+/** The blob store on the target's file system, if that is not the default store. */
 const storeOf = ({ path }: BinaryResource): string | undefined => (path.startsWith('/opt/') ? layout.programStore : undefined);
 
 export const binary: QuickKind<BinaryResource> = {
   wants: (resource) => ({ paths: [resource.path, storePath(resource.installed, storeOf(resource))] }),
-  differences: (resource, known) => {
-    const state = stateOf(known, resource.path);
+  differences: (resource, current) => {
+    const state = stateOf(current, resource.path);
     const found = differsAs('file', state, modeOf(resource));
     return state.type === 'file' ? [...found, ...differs('content', state.digest, resource.installed)] : found;
   },
@@ -23,25 +23,25 @@ export const binary: QuickKind<BinaryResource> = {
   changes: (resource) => [
     install(resource.path, resource.installed, ownershipOf(resource.path), modeOf(resource), storeOf(resource)),
   ],
-  sends: (resource, known) =>
-    isStored(resource, known)
+  sends: (resource, current) =>
+    isStored(resource, current)
       ? undefined
       : {
           content: storePath(resource.installed, storeOf(resource)),
-          ask: (context, progress) => send(resource, context, progress),
+          ask: (context, progress) => buildUploadRequest(resource, context, progress),
         },
 };
 
-/** Whether the host's store has the program already, under any name. */
-const isStored = (resource: BinaryResource, known: DiffInput): boolean => {
-  const state = stateOf(known, storePath(resource.installed, storeOf(resource)));
+/** Whether the host's blob store already has the binary, under any name. */
+const isStored = (resource: BinaryResource, current: DiffInput): boolean => {
+  const state = stateOf(current, storePath(resource.installed, storeOf(resource)));
   return state.type === 'file' && state.digest === resource.installed && state.mode === modeOf(resource);
 };
 
-/** Puts a program into the host's store: from a blob that was delivered there, or from this machine. */
-async function send(resource: BinaryResource, context: ResourceContext, progress: Progress) {
-  const { blob: of, installed } = resource;
-  const { digest, size, compression } = of;
+/** Puts a binary into the host's store: from a blob that was delivered there, or from the operator's machine. */
+async function buildUploadRequest(resource: BinaryResource, context: ResourceContext, progress: Progress) {
+  const { blob: source, installed } = resource;
+  const { digest, size, compression } = source;
   if (await isDelivered([digest], context, progress)) return unpack(digest, compression, installed, storeOf(resource));
   const open = () => context.blobs.open(digest);
   return blob(installed, compression, { size, open, progress: progress.transfer(size) }, storeOf(resource));

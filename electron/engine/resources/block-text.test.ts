@@ -4,14 +4,14 @@ import { blockOf, withBlock } from './block-text.ts';
 
 const lines = ['10.0.0.1 m1', '10.0.0.2 m2'];
 
-it('is added at the end, and found again', () => {
+it('appends a new block at the end of the text, and reads it back', () => {
   const text = withBlock('127.0.0.1 localhost', 'barque', lines);
   expect(text.startsWith('127.0.0.1 localhost\n# BEGIN barque ')).toBe(true);
   expect(blockOf(text, 'barque')).toEqual(lines);
   expect(blockOf(text, 'bar')).toBeUndefined();
 });
 
-it('is replaced at its position; the text around it stays unchanged, byte for byte', () => {
+it('replaces a block in place and preserves the surrounding text byte for byte', () => {
   const around = fc.string({ unit: 'binary-ascii' });
   fc.assert(
     fc.property(around, around, fc.array(fc.stringMatching(/^[a-z0-9. ]*$/), { minLength: 1 }), (before, after, other) => {
@@ -24,7 +24,7 @@ it('is replaced at its position; the text around it stays unchanged, byte for by
   );
 });
 
-it('without lines is removed; the text around it stays unchanged, byte for byte', () => {
+it('removes a block that has no lines and preserves the surrounding text byte for byte', () => {
   const around = fc.string({ unit: 'binary-ascii' });
   fc.assert(
     fc.property(around, around, (before, after) => {
@@ -35,15 +35,15 @@ it('without lines is removed; the text around it stays unchanged, byte for byte'
   expect(withBlock('no newline at the end', 'barque', [])).toBe('no newline at the end');
 });
 
-it('without its end mark is completed, and no other line is lost', () => {
+it('repairs a block whose end marker is missing, without losing other lines', () => {
   const broken = withBlock('a\n', 'barque', lines).replace('# END barque\n', '') + 'b\n';
   expect(blockOf(broken, 'barque')).toBeUndefined();
-  const mended = withBlock(broken, 'barque', lines);
-  expect(blockOf(mended, 'barque')).toEqual(lines);
-  expect(mended.endsWith('b\n')).toBe(true);
+  const repaired = withBlock(broken, 'barque', lines);
+  expect(blockOf(repaired, 'barque')).toEqual(lines);
+  expect(repaired.endsWith('b\n')).toBe(true);
 });
 
-it('does not start at a line that only resembles its mark', () => {
+it('ignores a line that only resembles the begin marker', () => {
   const text = 'x # BEGIN barque (kept by Barque; changes here are lost)\n# END barque\n';
   expect(blockOf(text, 'barque')).toBeUndefined();
 });

@@ -7,12 +7,12 @@ import { lineDiff, textAt } from './line-diff.ts';
 import { stateOf } from './path-state.ts';
 
 /** Latin-1 keeps every byte of a file in any encoding. The block itself is ASCII. */
-const textOf = (content: Buffer | undefined): string => content?.toString('latin1') ?? '';
+const decode = (content: Buffer | undefined): string => content?.toString('latin1') ?? '';
 
 export const block: QuickKind<BlockResource> = {
   wants: ({ path }) => ({ paths: [path], files: [path] }),
-  differences: (resource, { seen }) => {
-    const found = blockOf(textOf(seen.files.get(resource.path)), resource.block);
+  differences: (resource, { seen: observed }) => {
+    const found = blockOf(decode(observed.files.get(resource.path)), resource.block);
     if (found === undefined && resource.lines.length === 0) return [];
     if (found === undefined) return [{ aspect: 'block', found: 'missing', wanted: `${resource.lines.length} lines` }];
     const differing =
@@ -21,13 +21,13 @@ export const block: QuickKind<BlockResource> = {
     if (found.join('\n') === resource.lines.join('\n')) return [];
     return [{ aspect: 'block', found: `${found.length} lines, ${differing} differ`, wanted: `${resource.lines.length} lines` }];
   },
-  changes: (resource, known) => {
-    const state = stateOf(known, resource.path);
-    const before = known.seen.files.get(resource.path);
-    const after = Buffer.from(withBlock(textOf(before), resource.block, resource.lines), 'latin1');
+  changes: (resource, current) => {
+    const state = stateOf(current, resource.path);
+    const before = current.seen.files.get(resource.path);
+    const after = Buffer.from(withBlock(decode(before), resource.block, resource.lines), 'latin1');
     const mode = state.type === 'file' ? state.mode : 0o644;
     return [put(resource.path, mode, after, ownershipOf(resource.path), before && sha256(before))];
   },
-  diff: async ({ path, block: name, lines }, context) =>
-    lineDiff((blockOf(await textAt(path, context), name) ?? []).join('\n'), lines.join('\n')),
+  diff: async ({ path, block: blockName, lines }, context) =>
+    lineDiff((blockOf(await textAt(path, context), blockName) ?? []).join('\n'), lines.join('\n')),
 };

@@ -35,7 +35,7 @@ describe('a command', () => {
   });
   const succeeding = { output: 'one\ntwo\u001b[31m!\n', status: 0, effect: () => (joined = true) };
 
-  it('runs to its end, prints its output, and has its inputs only while it runs', async () => {
+  it('runs to completion, streams its output, and has its input files only while it runs', async () => {
     let input: string | undefined;
     node.script = () => {
       input = node.text('/etc/barque/join.conf');
@@ -49,32 +49,32 @@ describe('a command', () => {
     expect(await reconcile([command], context)).toBe('satisfied');
   });
 
-  it('asks once before it runs whether it is done, and once afterwards', async () => {
-    const asked = vi.spyOn(node, 'run');
+  it('runs its `done` check once before and once afterwards', async () => {
+    const runSpy = vi.spyOn(node, 'run');
     node.script = () => succeeding;
     await reconcile([command], context);
-    expect(asked.mock.calls.map(([argv]) => argv)).toEqual([command.done, command.done]);
+    expect(runSpy.mock.calls.map(([argv]) => argv)).toEqual([command.done, command.done]);
   });
 
-  it('is observed again after a test, which may have waited for long', async () => {
-    const prove = () => Promise.resolve(void (joined = true));
+  it('is observed again after a health check, which may have taken long', async () => {
+    const runHealthCheck = () => Promise.resolve(void (joined = true));
     const healthCheck = { kind: 'proof', proof: { name: 'nodes-ready', nodes: [] }, timeoutSeconds: 1 } as const;
-    expect(await reconcile([healthCheck, command], { ...context, prove })).toBe('satisfied');
+    expect(await reconcile([healthCheck, command], { ...context, prove: runHealthCheck })).toBe('satisfied');
     expect(node.commands.size).toBe(0);
   });
 
-  it('ends with its time limit, though the host goes on with its output without end', async () => {
-    let asked = 0;
+  it('returns at its timeout even if the host keeps sending output', async () => {
+    let calls = 0;
     node.script = () => ({
       ...succeeding,
       get output() {
-        return 'y\n'.repeat(++asked);
+        return 'y\n'.repeat(++calls);
       },
     });
     expect(await reconcile([{ ...command, timeoutSeconds: 0.05 }], context)).toBe('changed');
   });
 
-  it('is not run a second time after it succeeded, however long its work does not show', async () => {
+  it('is not run again after it succeeded, even if its result never becomes visible', async () => {
     node.commands.set('kubeadm', {
       argv: ['earlier'],
       state: 'finished',
@@ -97,7 +97,7 @@ describe('a command', () => {
 
   describe('with a guard', () => {
     const guarded: CommandResource = { ...command, guard: { absent: '/var/completed', silent: ['etcdctl', 'get'] } };
-    const answer = (guard: { status: number; output: string }) => {
+    const setGuardResult = (guard: { status: number; output: string }) => {
       node.run = (argv) => (argv[0] === 'etcdctl' ? guard : { status: 0, output: joined ? 'node/m1\n' : '' });
     };
     beforeEach(() => {
@@ -105,24 +105,24 @@ describe('a command', () => {
     });
 
     it('is started if nothing prevents it', async () => {
-      answer({ status: 0, output: '' });
+      setGuardResult({ status: 0, output: '' });
       expect(await reconcile([guarded], context)).toBe('changed');
     });
 
     it.each([
       ['etcd holds a cluster', { status: 0, output: '/registry/a\n' }],
-      ['etcd cannot tell', { status: 1, output: '' }],
+      ['etcd cannot be queried', { status: 1, output: '' }],
     ])('is not started, and its inputs are deleted, if %s', async (_, guard) => {
-      answer(guard);
+      setGuardResult(guard);
       expect(await codeOf(reconcile([guarded], context))).toMatchObject({ code: 'command.guarded' });
       expect(node.commands.has('kubeadm')).toBe(false);
       expect(node.files.has('/etc/barque/join.conf')).toBe(false);
     });
 
     it('continues after an interrupted attempt, which may have stored something, but never on a completed cluster', async () => {
-      answer({ status: 0, output: '/registry/a\n' });
-      const cutOff = { argv: ['earlier'], state: 'lost', script: succeeding, cluster: 'cluster-1' } as const;
-      node.commands.set('kubeadm', { ...cutOff });
+      setGuardResult({ status: 0, output: '/registry/a\n' });
+      const interrupted = { argv: ['earlier'], state: 'lost', script: succeeding, cluster: 'cluster-1' } as const;
+      node.commands.set('kubeadm', { ...interrupted });
       node.files.set('/var/completed', { type: 'file', mode: 0o600, content: Buffer.from('') });
       expect(await codeOf(reconcile([guarded], context))).toMatchObject({ code: 'command.guarded' });
       node.files.delete('/var/completed');
@@ -130,7 +130,7 @@ describe('a command', () => {
     });
   });
 
-  it('that is running already is not started again; its end is awaited', async () => {
+  it('that is already running is awaited, not started again', async () => {
     node.commands.set('kubeadm', { argv: ['earlier'], state: 'running', script: succeeding, cluster: 'cluster-1' });
     expect(await reconcile([command], context)).toBe('changed');
     expect(node.trips.flat()).not.toContain('start');
@@ -152,7 +152,7 @@ describe('a command', () => {
     }
   });
 
-  describe('that fails while a condition of `again` becomes true', () => {
+  describe('that fails while the condition of a resume command becomes true', () => {
     const failing = { output: 'a Node with this name already exists\n', status: 1 };
     const becomingReady = () => {
       ready = true;
@@ -162,18 +162,18 @@ describe('a command', () => {
       node.commands.set('kubeadm', { argv: [], state: 'finished', script: failing, cluster: 'cluster-1' });
     const starts = () => node.trips.flat().filter((verb) => verb === 'start').length;
 
-    it('goes on with those arguments if it was a repetition', async () => {
+    it('is retried with that resume command if it was itself a retry', async () => {
       failedBefore();
       node.script = (argv) => (argv.includes('--rest') ? succeeding : becomingReady());
       expect(await reconcile([command], context)).toBe('changed');
       expect(starts()).toBe(2);
     });
 
-    it('does so only once, even if the condition comes and goes', async () => {
+    it('is retried only once, even if the condition flaps', async () => {
       failedBefore();
       node.script = () => failing;
-      let asked = 0;
-      node.run = ([program]) => ({ status: program === 'is-ready' ? ++asked % 2 : 0 });
+      let calls = 0;
+      node.run = ([binary]) => ({ status: binary === 'is-ready' ? ++calls % 2 : 0 });
       expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.failed' });
       expect(starts()).toBe(2);
     });
@@ -192,20 +192,20 @@ describe('a command', () => {
     });
   });
 
-  it('is run again after a failure that passes by itself, but not for ever, and after no other', async () => {
-    const passing = { text: 'is forbidden', times: 2, pauseSeconds: 0 };
+  it('is retried a limited number of times after a transient failure, and not after other failures', async () => {
+    const transient = { text: 'is forbidden', times: 2, pauseSeconds: 0 };
     const attempts = async (...outputs: string[]) => {
-      let tried = 0;
+      let attemptCount = 0;
       joined = false;
       node.commands.clear();
       node.script = () => {
-        const output = outputs[tried++];
+        const output = outputs[attemptCount++];
         return output === undefined ? succeeding : { output, status: 1 };
       };
-      const end = await reconcile([{ ...command, passing }], context).catch((error: unknown) =>
+      const end = await reconcile([{ ...command, passing: transient }], context).catch((error: unknown) =>
         error instanceof ProblemError ? error.problems[0].code : error,
       );
-      return [tried, end];
+      return [attemptCount, end];
     };
     const forbidden = 'error: configmaps "kubeadm-config" is forbidden\n';
     expect(await attempts(forbidden, forbidden)).toEqual([3, 'changed']);
@@ -214,7 +214,7 @@ describe('a command', () => {
     expect(await attempts('error: no such file\n')).toEqual([1, 'command.failed']);
   });
 
-  it("that fails is explained by the components that it waited for: in the problem, after its own output, and in the step's log", async () => {
+  it("that fails has the output of its diagnostic commands appended to the problem's evidence and the step's log", async () => {
     const diagnostics = [
       ['journalctl', '--unit', 'kubelet'],
       ['crictl', 'ps'],
@@ -244,13 +244,13 @@ describe('a command', () => {
     expect(problem).toMatchObject({ evidence: output.trimEnd().split('\n').slice(-30) });
   });
 
-  it('that does not end is stopped after its time limit', async () => {
+  it('that hangs is stopped at its timeout', async () => {
     node.script = () => ({ output: 'waiting', status: undefined });
     expect(await codeOf(reconcile([{ ...command, timeoutSeconds: 0 }], context))).toMatchObject({ code: 'command.timeout' });
     expect(node.commands.get('kubeadm')?.state).toBe('lost');
   });
 
-  it('that was stopped by somebody else is a problem', async () => {
+  it('that was stopped externally is reported as lost', async () => {
     node.commands.set('kubeadm', {
       argv: [],
       state: 'running',
@@ -258,15 +258,15 @@ describe('a command', () => {
       cluster: 'cluster-1',
     });
     const ask = node.ask.bind(node);
-    node.ask = (asks, signal) => {
+    node.ask = (requests, signal) => {
       const command = node.commands.get('kubeadm');
-      if (asks.some((a) => a.verb === 'wait' && a.args[2] !== '0') && command) command.state = 'lost';
-      return ask(asks, signal);
+      if (requests.some((a) => a.verb === 'wait' && a.args[2] !== '0') && command) command.state = 'lost';
+      return ask(requests, signal);
     };
     expect(await codeOf(reconcile([command], context))).toMatchObject({ code: 'command.lost', evidence: ['a'] });
   });
 
-  it('that has nothing to do leaves no inputs on the host', async () => {
+  it('that is already done has its leftover input files removed', async () => {
     joined = true;
     node.put('/etc/barque/join.conf', 'left over');
     expect(await states([command])).toEqual(['unsatisfied']);

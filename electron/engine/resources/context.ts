@@ -47,13 +47,13 @@ export interface ResourceContext {
   /** Returns a deferred value in the form for the document, with its `encoding` applied. */
   readonly resolve: (part: DeferredValue) => Promise<string | Buffer>;
   readonly blobs: Blobs;
-  /** Blobs that other hosts deliver; absent without a chain. */
+  /** Blobs that other hosts deliver; absent unless hosts relay blobs to each other. */
   readonly supply?: Arrivals | undefined;
   /** The cluster's uid. */
   readonly cluster: string;
   readonly emit: (event: ResourceEvent) => void;
   readonly prove: (resource: HealthCheckResource, context: ResourceContext) => Promise<void>;
-  /** What the run's operation does for the kinds of resources that it brings. */
+  /** Handlers for the resource kinds that the run's operation implements itself. */
   readonly handlers?: ResourceHandlers | undefined;
   /**
    * Copies a snapshot into the workspace; absent if the run may not store any. `progress` gets the bytes that have arrived, and

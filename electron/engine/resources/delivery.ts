@@ -7,8 +7,8 @@ export const storePath = (digest: string, store = `${barqueFiles.state}/blobs`):
   `${store}/${digest.replace('sha256:', '')}`;
 
 /**
- * Whether the host's store has all of these blobs, after waiting for those that are being delivered. False if they must be sent
- * from this machine; if other hosts get theirs from each other, the reason is reported.
+ * Whether the host's store has all of these blobs, after waiting for those in transit. False if they must be sent from the
+ * operator's machine; if the other hosts relay theirs, the reason is reported.
  */
 export async function isDelivered(
   digests: readonly string[],
@@ -17,8 +17,8 @@ export async function isDelivered(
 ): Promise<boolean> {
   if (!supply) return false;
   const size = [...new Set(digests)].reduce((sum, digest) => sum + blobs.size(digest), 0);
-  let told: ((bytes: number) => void) | undefined;
-  const source = await supply.arrived(node.host, digests, signal, (bytes) => (told ??= progress.transfer(size))(bytes));
+  let reportProgress: ((bytes: number) => void) | undefined;
+  const source = await supply.arrived(node.host, digests, signal, (bytes) => (reportProgress ??= progress.transfer(size))(bytes));
   if (source.from === 'store') return true;
   if (source.why !== undefined) emit({ type: 'step-output', line: `sent from the operator's machine: ${source.why}` });
   return false;

@@ -8,7 +8,7 @@ import { stampOf } from './service-state.ts';
 import { swapOff } from './swap-off.ts';
 import { barqueLayout } from '../../../shared/model/layout.ts';
 
-const nothing: ObservedState = {
+const emptyState: ObservedState = {
   paths: new Map(),
   files: new Map(),
   sysctls: new Map(),
@@ -19,8 +19,8 @@ const nothing: ObservedState = {
   images: new Map(),
   left: new Map(),
 };
-const differences = (resource: Resource, seen: Partial<ObservedState>) =>
-  diffResource(resource, { layout: barqueLayout, seen: { ...nothing, ...seen }, contents: new Map() }).detail.map(
+const differences = (resource: Resource, observed: Partial<ObservedState>) =>
+  diffResource(resource, { layout: barqueLayout, seen: { ...emptyState, ...observed }, contents: new Map() }).detail.map(
     (d) => `${d.aspect}: ${d.found} -> ${d.wanted}`,
   );
 const owned = { uid: 0, gid: 0, changed: 1000 };
@@ -30,7 +30,7 @@ const file = (path: string, changed = 1000) =>
 describe('a directory', () => {
   const resource: Resource = { kind: 'directory', path: '/var/lib/etcd', mode: 0o700 };
 
-  it('may be a link to one', () => {
+  it('may be a symlink to a directory', () => {
     expect(
       differences(resource, { paths: new Map([['/var/lib/etcd/.', { type: 'directory', mode: 0o700, ...owned }]]) }),
     ).toEqual([]);
@@ -51,12 +51,12 @@ describe('a file that must not replace an existing one', () => {
     unlessPresent: true,
   };
 
-  it('is needed if there is none, and another one is left alone', () => {
+  it('differs only if it is missing; an existing file is left alone', () => {
     const contents = new Map([[resource, Buffer.from('ours')]]);
-    const looked = (paths: ObservedState['paths']) =>
-      diffResource(resource, { layout: barqueLayout, seen: { ...nothing, paths }, contents }).detail.map((d) => d.found);
-    expect(looked(new Map())).toEqual(['missing']);
-    expect(looked(new Map([file(resource.path)]))).toEqual([]);
+    const foundWith = (paths: ObservedState['paths']) =>
+      diffResource(resource, { layout: barqueLayout, seen: { ...emptyState, paths }, contents }).detail.map((d) => d.found);
+    expect(foundWith(new Map())).toEqual(['missing']);
+    expect(foundWith(new Map([file(resource.path)]))).toEqual([]);
   });
 });
 
@@ -68,7 +68,7 @@ describe('a link', () => {
     unlessPresent,
   });
 
-  it('may leave an existing file alone only if it is marked so', () => {
+  it('leaves an existing file alone only with `unlessPresent`', () => {
     const paths = new Map([file('/etc/crictl.yaml')]);
     expect(differences(resource(true), { paths })).toEqual([]);
     expect(differences(resource(false), { paths })).toEqual(['type: file -> link']);
@@ -85,20 +85,20 @@ describe('a kernel setting', () => {
 
 describe('a kernel setting with a minimum', () => {
   const resource: Resource = { kind: 'sysctl', key: 'fs.file-max', value: '1000000', atLeast: true };
-  const at = (found: string) => differences(resource, { sysctls: new Map([[resource.key, found]]) });
+  const differencesAt = (found: string) => differences(resource, { sysctls: new Map([[resource.key, found]]) });
 
   it.each(['1000000', '1000001', '9223372036854775807'])('is satisfied at %s, and never lowered', (found) => {
-    expect(at(found)).toEqual([]);
+    expect(differencesAt(found)).toEqual([]);
   });
 
-  it.each(['999999', '', 'x'])('is raised at %j', (found) => {
-    expect(at(found)).toEqual([`value: ${found} -> 1000000`]);
+  it.each(['999999', '', 'x'])('is raised if its value is %j', (found) => {
+    expect(differencesAt(found)).toEqual([`value: ${found} -> 1000000`]);
   });
 });
 
 describe('swap', () => {
   const heading = 'Filename Type Size Used Priority\n';
-  const seen = (swaps: string, fstab: string) => ({
+  const stateWith = (swaps: string, fstab: string) => ({
     files: new Map([
       ['/proc/swaps', Buffer.from(swaps)],
       ['/etc/fstab', Buffer.from(fstab)],
@@ -106,13 +106,15 @@ describe('swap', () => {
   });
 
   it('is off if no area is on and fstab has no entry', () => {
-    expect(differences({ kind: 'swap-off' }, seen(heading, '# /dev/b none swap sw 0 0\n/dev/a /swap ext4 x 0 0\n'))).toEqual([]);
-    expect(differences({ kind: 'swap-off' }, seen('', ''))).toEqual([]);
+    expect(differences({ kind: 'swap-off' }, stateWith(heading, '# /dev/b none swap sw 0 0\n/dev/a /swap ext4 x 0 0\n'))).toEqual(
+      [],
+    );
+    expect(differences({ kind: 'swap-off' }, stateWith('', ''))).toEqual([]);
   });
 
   it('is not off if an area is on, or will be after a reboot', () => {
     expect(
-      differences({ kind: 'swap-off' }, seen(`${heading}/dev/b partition 1 0 -2\n`, 'UUID=1\tnone\tswap\tsw 0 0\n')),
+      differences({ kind: 'swap-off' }, stateWith(`${heading}/dev/b partition 1 0 -2\n`, 'UUID=1\tnone\tswap\tsw 0 0\n')),
     ).toEqual(['swap areas: 1 -> 0', 'swap lines in /etc/fstab: 1 -> 0']);
   });
 
@@ -131,7 +133,7 @@ describe('swap', () => {
         .wants({ kind: 'swap-off' }, barqueLayout)
         .runs?.map(({ argv }) => [queryKey(argv), { status: 0, output, errors: '' }]),
     );
-    expect(differences({ kind: 'swap-off' }, { ...seen(heading, ''), runs: answers })).toEqual([
+    expect(differences({ kind: 'swap-off' }, { ...stateWith(heading, ''), runs: answers })).toEqual([
       'swap units: dev-zram0.swap -> none',
     ]);
   });
@@ -148,29 +150,29 @@ describe('a service', () => {
     since: 2000,
     stamp: undefined,
   };
-  const seen = (unit: Partial<UnitState>, changed = 1000): Partial<ObservedState> => ({
+  const stateWith = (unit: Partial<UnitState>, changed = 1000): Partial<ObservedState> => ({
     units: new Map([['x.service', { ...running, ...unit }]]),
     paths: new Map([file('/etc/x', changed)]),
   });
 
-  it('must run with the files that it was started with', () => {
-    const stamp = stampOf(resource, { layout: barqueLayout, seen: { ...nothing, ...seen({}) }, contents: new Map() });
-    expect(differences(resource, seen({ stamp }))).toEqual([]);
-    expect(differences(resource, seen({ stamp: 'sha256:other' }))).toEqual([`runs with: sha256:other -> ${stamp}`]);
+  it('must have been started with the current content of its watched files', () => {
+    const stamp = stampOf(resource, { layout: barqueLayout, seen: { ...emptyState, ...stateWith({}) }, contents: new Map() });
+    expect(differences(resource, stateWith({ stamp }))).toEqual([]);
+    expect(differences(resource, stateWith({ stamp: 'sha256:other' }))).toEqual([`runs with: sha256:other -> ${stamp}`]);
   });
 
-  it('that was started by the host itself must be younger than its files', () => {
-    expect(differences(resource, seen({}, 2000))).toEqual([]);
-    expect(differences(resource, seen({}, 2001))).toEqual(['runs with: an older /etc/x -> this one']);
-    expect(differences(resource, seen({ since: undefined }))).toHaveLength(1);
+  it('that was started outside Barque must have started after its files changed', () => {
+    expect(differences(resource, stateWith({}, 2000))).toEqual([]);
+    expect(differences(resource, stateWith({}, 2001))).toEqual(['runs with: an older /etc/x -> this one']);
+    expect(differences(resource, stateWith({ since: undefined }))).toHaveLength(1);
   });
 
   it('must be enabled and active', () => {
-    expect(differences(resource, seen({ enabled: 'disabled', active: 'activating', sub: 'auto-restart' }))).toEqual([
+    expect(differences(resource, stateWith({ enabled: 'disabled', active: 'activating', sub: 'auto-restart' }))).toEqual([
       'enabled: disabled -> enabled',
       'state: activating (auto-restart) -> active',
     ]);
-    expect(differences({ ...resource, started: false }, seen({ active: 'failed' }))).toEqual([]);
+    expect(differences({ ...resource, started: false }, stateWith({ active: 'failed' }))).toEqual([]);
     expect(differences(resource, {})).toEqual(['unit: not found -> loaded']);
   });
 });
@@ -199,12 +201,12 @@ describe('a command', () => {
     timeoutSeconds: 1,
     undo: 'irreversible',
   };
-  const ran = (status: number, output: string) => ({ runs: new Map([['["kubectl"]', { status, output, errors: '' }]]) });
+  const withResult = (status: number, output: string) => ({ runs: new Map([['["kubectl"]', { status, output, errors: '' }]]) });
 
-  it('is done if its test exits with 0 and prints the expected line', () => {
-    expect(differences(resource, ran(0, ''))).toEqual([]);
-    expect(differences({ ...resource, donePrints: 'node/m1' }, ran(0, 'node/m10\n'))).toEqual(['done: no -> yes']);
-    expect(differences({ ...resource, donePrints: 'node/m1' }, ran(0, 'node/m2\nnode/m1\n'))).toEqual([]);
-    expect(differences(resource, ran(127, ''))).toEqual(['done: no -> yes']);
+  it('is done if its `done` check exits with 0 and prints the expected line', () => {
+    expect(differences(resource, withResult(0, ''))).toEqual([]);
+    expect(differences({ ...resource, donePrints: 'node/m1' }, withResult(0, 'node/m10\n'))).toEqual(['done: no -> yes']);
+    expect(differences({ ...resource, donePrints: 'node/m1' }, withResult(0, 'node/m2\nnode/m1\n'))).toEqual([]);
+    expect(differences(resource, withResult(127, ''))).toEqual(['done: no -> yes']);
   });
 });

@@ -10,14 +10,14 @@ export const probesOf = (resources: readonly Resource[], layout: HostLayout): Pr
   resources.map((resource) => kindOf(resource).wants(resource, layout));
 
 /** Compares a resource with what was observed. Pure. */
-export function diffResource(resource: Resource, known: DiffInput): ResourceDiff {
-  const detail = kindOf(resource).differences(resource, known);
-  return { resource, state: detail.length === 0 ? 'satisfied' : 'unsatisfied', detail };
+export function diffResource(resource: Resource, current: DiffInput): ResourceDiff {
+  const differences = kindOf(resource).differences(resource, current);
+  return { resource, state: differences.length === 0 ? 'satisfied' : 'unsatisfied', detail: differences };
 }
 
 /** Compares the resources of one host together, because a file that will change also affects the services that watch it. */
-export function diffResources(resources: readonly Resource[], known: DiffInput): ResourceDiff[] {
-  const diffs = resources.map((resource) => diffResource(resource, known));
+export function diffResources(resources: readonly Resource[], current: DiffInput): ResourceDiff[] {
+  const diffs = resources.map((resource) => diffResource(resource, current));
   const changing = new Set(
     diffs.flatMap(({ resource, state }) => (state === 'unsatisfied' && 'path' in resource ? [resource.path] : [])),
   );
@@ -25,9 +25,9 @@ export function diffResources(resources: readonly Resource[], known: DiffInput):
     const { resource } = resourceDiff;
     if (resourceDiff.state === 'unsatisfied') return resourceDiff;
     const watched = kindOf(resource).watches?.(resource) ?? [];
-    const detail = watched
+    const differences = watched
       .filter((path) => changing.has(path))
       .map((path) => ({ aspect: 'runs with', found: `the present ${path}`, wanted: 'the new one' }));
-    return detail.length === 0 ? resourceDiff : { resource, state: 'unsatisfied', detail };
+    return differences.length === 0 ? resourceDiff : { resource, state: 'unsatisfied', detail: differences };
   });
 }

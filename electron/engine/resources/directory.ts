@@ -4,10 +4,10 @@ import type { QuickKind } from './kind.ts';
 import { differsAs, stateOf } from './path-state.ts';
 
 /** A directory may be a link to another one, for example on a larger disk. */
-const through = (path: string): string => `${path}/.`;
+const followingLinks = (path: string): string => `${path}/.`;
 
 export const directory: QuickKind<DirectoryResource> = {
-  wants: ({ path }) => ({ paths: [through(path)] }),
-  differences: ({ path, mode }, known) => differsAs('directory', stateOf(known, through(path)), mode),
+  wants: ({ path }) => ({ paths: [followingLinks(path)] }),
+  differences: ({ path, mode }, current) => differsAs('directory', stateOf(current, followingLinks(path)), mode),
   changes: ({ path, mode }) => [mkdir(path, mode)],
 };

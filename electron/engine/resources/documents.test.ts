@@ -14,7 +14,7 @@ const specs: readonly (readonly [string, ClusterSpec])[] = [
   ['a kubelet elsewhere', { ...external, storage: { root: '/data' } }],
 ];
 
-describe('a copy of an original file', () => {
+describe("a backup copy of a host's original file", () => {
   test.each(specs)('is never made of a file that gets a secret: %s', (_, spec) => {
     const files = planFor(spec).steps.flatMap(({ resources }) =>
       resources.flatMap((resource) => (resource.kind === 'file' && holdsSecret(resource.content) ? [resource.path] : [])),
@@ -36,13 +36,13 @@ describe('a copy of an original file', () => {
   });
 
   test.each(['/etc/hosts', '/etc/fstab', '/etc/kubernetes/manifests/keepalived.yaml', '/etc/etcd.env', '/root/.ssh/config'])(
-    'is made of %s, which is not Barque’s alone and holds no key',
+    'is made of %s, which Barque does not own and which holds no key',
     (path) => {
       expect(ownershipOf(path)).toBe('keep');
     },
   );
 
-  test('with a private key, kept by an earlier Barque, is deleted at the hand-over', () => {
+  test('that holds a private key and was made by an earlier version is deleted at the handover', () => {
     const absent = (host: string) =>
       planFor(external)
         .steps.filter((step) => step.phase === 'hand-over' && step.host === host)

@@ -11,7 +11,7 @@ import type { ResourceContext } from './context.ts';
 
 export const sha256 = (content: Buffer | string): string => `sha256:${createHash('sha256').update(content).digest('hex')}`;
 
-/** The document with its deferred values, as it is sent. It may contain secrets, so it is never shown. */
+/** Renders a document with its deferred values resolved. The result may contain secrets, so it is never shown. */
 export async function render(content: Content, { resolve }: Pick<ResourceContext, 'resolve'>): Promise<Buffer> {
   if (typeof content === 'string') return Buffer.from(content, 'utf8');
   const parts = await Promise.all(content.map((part) => (typeof part === 'string' ? Promise.resolve(part) : resolve(part))));
@@ -29,13 +29,18 @@ export async function renderAll(
 
 const ownRoots = [layout.state, layout.config, layout.run, layout.bin].map((root) => `${root}/`);
 
-/** An upgrade or a repair rewrites these files of kubeadm. What they held before was never the host's own. */
+/**
+ * An upgrade or a repair rewrites these kubeadm files. Their previous content was never the host's own, so it is not backed up.
+ */
 const ownFiles: readonly string[] = [
   ...[layout.programStore, layout.kubeletFlags, layout.kubeletInstanceConfig, layout.kubeletConfig, markers.repair],
   ...['etcd', ...controlPlanePods].map((pod) => manifestPath(layout, pod)),
 ];
 
-/** Whether the original file at a path is kept: not in Barque's own directories, and never if it may contain a private key. */
+/**
+ * Decides whether the original file at a path is backed up (`keep`): not in Barque's own directories (`own`), and never if it may
+ * contain a private key (`secret`).
+ */
 export const ownershipOf = (path: string): Ownership => {
   if (ownFiles.includes(path) || ownRoots.some((root) => path.startsWith(root))) return 'own';
   return holdsKeys(path) ? 'secret' : 'keep';

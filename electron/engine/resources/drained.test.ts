@@ -40,13 +40,13 @@ function pod(name: string, nodeName: string, { ready = true, kind = 'StatefulSet
 }
 type Pod = ReturnType<typeof pod>;
 
-/** A master whose kubectl knows these pods. Each `kubectl drain` calls `evict` with its number. */
+/** Fakes a master whose kubectl lists these pods. Each `kubectl drain` calls `evict` with the number of its round. */
 function clusterWith(pods: Pod[], evict: (round: number) => { pods?: Pod[]; errors?: string }) {
   const { node, context } = reconciling();
   node.pace = Object.assign(new Pace(), { pauseMs: () => 0 });
   const state = { pods, replicas: 2, annotation: '', drains: new Array<readonly string[]>() };
   node.run = (argv) => {
-    const printed = (items: object[]) => {
+    const formatList = (items: object[]) => {
       const format = argv.at(-1) ?? '';
       return {
         status: 0,
@@ -54,16 +54,17 @@ function clusterWith(pods: Pod[], evict: (round: number) => { pods?: Pod[]; erro
       };
     };
     if (argv.includes('drain')) {
-      const { pods: left = state.pods, errors } = evict(state.drains.push(argv));
-      state.pods = left;
+      const { pods: remaining = state.pods, errors } = evict(state.drains.push(argv));
+      state.pods = remaining;
       return errors === undefined ? { status: 0 } : { status: 1, errors: `${errors}\n` };
     }
     if (argv.includes('annotate')) state.annotation = argv.at(-1)?.replace('barque-evicted=', '') ?? '';
     if (argv.includes('node')) return { status: 0, output: 'Node true' };
     if (argv.includes('nodes')) return { status: 0, output: `value=${state.annotation}` };
-    if (argv.includes('pods')) return printed(state.pods.filter(({ spec }) => argv.at(-1) !== 'json' || spec.nodeName === 'w1'));
-    if (argv.includes('poddisruptionbudgets')) return printed([]);
-    return printed([{ kind: 'StatefulSet', metadata: { namespace: 'shop', name: 'db' }, spec: { replicas: state.replicas } }]);
+    if (argv.includes('pods'))
+      return formatList(state.pods.filter(({ spec }) => argv.at(-1) !== 'json' || spec.nodeName === 'w1'));
+    if (argv.includes('poddisruptionbudgets')) return formatList([]);
+    return formatList([{ kind: 'StatefulSet', metadata: { namespace: 'shop', name: 'db' }, spec: { replicas: state.replicas } }]);
   };
   const waitsFor = (sharedWith?: string[]) =>
     workloadsAvailable(node, { name: 'workloads-available', node: 'w1', ...(sharedWith && { sharedWith }) }).look(context.signal);
@@ -73,33 +74,33 @@ function clusterWith(pods: Pod[], evict: (round: number) => { pods?: Pod[]; erro
 const timedOut = 'error: global timeout reached: 20s';
 
 describe('a drain', () => {
-  test('succeeds although a successor that tolerates the cordon is on the node', async () => {
+  test('succeeds although a replacement pod that tolerates the cordon is scheduled on the node', async () => {
     const { drained, state } = clusterWith([pod('agent-0', 'w1')], () => ({ pods: [pod('agent-0', 'w1', { uid: 'new' })] }));
     expect([await drained(), state.drains.length]).toEqual(['none', 1]);
   });
 
-  test('does not evict such a successor while it waits for another pod', async () => {
-    const successor = pod('agent-0', 'w1', { uid: 'new' });
+  test('does not evict a replacement pod while it waits for another pod', async () => {
+    const replacement = pod('agent-0', 'w1', { uid: 'new' });
     const { drained, state } = clusterWith([pod('agent-0', 'w1'), pod('db-0', 'w1')], (round) =>
-      round === 1 ? { pods: [successor, pod('db-0', 'w1')], errors: timedOut } : { pods: [successor] },
+      round === 1 ? { pods: [replacement, pod('db-0', 'w1')], errors: timedOut } : { pods: [replacement] },
     );
     expect([await drained(), state.drains[1]?.at(-1)]).toEqual(['none', '--pod-selector=app!=agent']);
   });
 
-  test('outlasts an eviction webhook that fails at once for a while', async () => {
+  test('retries while an eviction webhook fails temporarily', async () => {
     const { drained } = clusterWith([pod('db-0', 'w1')], (round) =>
       round < 100 ? { errors: 'failed calling webhook' } : { pods: [] },
     );
     expect(await drained()).toBe('none');
   });
 
-  test('names the finalizer of a pod that does not end', async () => {
+  test('reports the finalizer of a pod that is stuck terminating', async () => {
     const more = { deletionTimestamp: '2026-03-01T12:00:00Z', finalizers: ['a.io/b'] };
     const { drained } = clusterWith([pod('db-0', 'w1')], () => ({ pods: [pod('db-0', 'w1', { more })], errors: timedOut }));
     expect(await drained()).toMatchObject({ code: 'leave.held-up', params: { pods: ['shop/db-0'], finalizers: ['a.io/b'] } });
   });
 
-  test('stops at once at a pod without a controller', async () => {
+  test('fails immediately if a pod has no controller', async () => {
     const { drained, state } = clusterWith([pod('db-0', 'w1', { more: { ownerReferences: [] } })], () => ({}));
     expect([await drained(), state.drains]).toMatchObject([{ code: 'leave.bare-pods' }, []]);
   });
@@ -127,7 +128,7 @@ describe('after a drain', () => {
     expect([await drained(), await waitsFor()]).toEqual(['none', []]);
   });
 
-  test('that was repeated, the numbers from before the first attempt count', async () => {
+  test('a repeated drain keeps the replica counts from before the first attempt', async () => {
     const { drained, waitsFor, state } = clusterWith([pod('db-0', 'w1'), other], () => ({ pods: [starting, other] }));
     await drained();
     state.pods = [pod('db-0', 'w1', { ready: false, uid: 'back' }), other];

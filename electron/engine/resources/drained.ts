@@ -20,37 +20,44 @@ import { OutputLines } from './output-lines.ts';
 import { type Probes, queryKey } from './seen.ts';
 import { type HostLayout, kubectl } from '../../../shared/model/host-layout.ts';
 
-/** How long one request to evict the pods may take, in seconds. Afterwards it is reported which pods are still there. */
-const ROUND = 20;
-/** The pause after a request that has failed at once, and between two looks at terminating pods, in seconds. */
-const PAUSE = 2;
-const PATIENCE = 15;
+/** The timeout of one `kubectl drain`. The remaining pods are reported after each round. */
+const ROUND_SECONDS = 20;
+/** The pause after a drain that failed immediately, and between two polls of terminating pods. */
+const PAUSE_SECONDS = 2;
+const KUBECTL_TIMEOUT_SECONDS = 15;
 
 /** Prints `true` if the node is cordoned, and nothing if there is no such node. */
-const cordoned = (layout: HostLayout, node: string): readonly string[] =>
+const cordonQuery = (layout: HostLayout, node: string): readonly string[] =>
   kubectl(layout, 'get', 'node', node, '--ignore-not-found', '-o', 'jsonpath={.kind} {.spec.unschedulable}');
 
-/** The cordon first: then the list has every pod that was scheduled before it. */
-const wants = ({ node }: DrainedResource, layout: HostLayout): Probes => ({
-  runs: [cordoned(layout, node), podsQuery(layout, node), budgetsQuery(layout)].map((argv) => ({ seconds: PATIENCE, argv })),
+/** The cordon is queried first, so that the pod list includes every pod scheduled before it. */
+const probesFor = ({ node }: DrainedResource, layout: HostLayout): Probes => ({
+  runs: [cordonQuery(layout, node), podsQuery(layout, node), budgetsQuery(layout)].map((argv) => ({
+    seconds: KUBECTL_TIMEOUT_SECONDS,
+    argv,
+  })),
 });
 
-function isCordoned({ node }: DrainedResource, { layout, seen }: DiffInput): boolean {
-  const ran = seen.runs.get(queryKey(cordoned(layout, node)));
-  return ran?.status === 0 && /^(|\S+ true)$/.test(ran.output.trim());
+function isCordoned({ node }: DrainedResource, { layout, seen: observed }: DiffInput): boolean {
+  const result = observed.runs.get(queryKey(cordonQuery(layout, node)));
+  return result?.status === 0 && /^(|\S+ true)$/.test(result.output.trim());
 }
 
-function evictionIn({ node }: DrainedResource, { layout, seen }: DiffInput, only?: ReadonlySet<string>): Eviction | undefined {
-  const [pods, budgets] = [podsQuery(layout, node), budgetsQuery(layout)].map((argv) => seen.runs.get(queryKey(argv)));
+function parseEvictionState(
+  { node }: DrainedResource,
+  { layout, seen: observed }: DiffInput,
+  only?: ReadonlySet<string>,
+): Eviction | undefined {
+  const [pods, budgets] = [podsQuery(layout, node), budgetsQuery(layout)].map((argv) => observed.runs.get(queryKey(argv)));
   return evictionOf(pods?.output ?? '', budgets?.output ?? '', only);
 }
 
 export const drained: SlowKind<DrainedResource> = {
-  wants,
-  differences: (resource, known) => {
-    const names = evictionIn(resource, known)?.leaving.map(({ name }) => name);
+  wants: probesFor,
+  differences: (resource, current) => {
+    const names = parseEvictionState(resource, current)?.leaving.map(({ name }) => name);
     return [
-      ...differs('new pods', isCordoned(resource, known) ? 'refused' : 'accepted', 'refused'),
+      ...differs('new pods', isCordoned(resource, current) ? 'refused' : 'accepted', 'refused'),
       ...differs('pods', names === undefined ? 'not known' : names.join(', ') || 'none', 'none'),
     ];
   },
@@ -58,8 +65,8 @@ export const drained: SlowKind<DrainedResource> = {
 };
 
 /**
- * Evicts the pods that are on the node once it is cordoned, and waits until these are gone. This can be interrupted and continued at
- * any time.
+ * Cordons the node, evicts the pods that are on it at that point, and waits until they are gone. This can be interrupted and
+ * resumed at any time.
  * @throws {ProblemError} `leave.held-up`, with what prevents the eviction; `leave.bare-pods`
  */
 async function reconcile(resource: DrainedResource, context: ResourceContext, state: ReconcileState): Promise<DiffInput> {
@@ -67,96 +74,105 @@ async function reconcile(resource: DrainedResource, context: ResourceContext, st
   const { layout } = node;
   const seconds = resource.timeoutSeconds * node.pace.factor;
   const lines = new OutputLines((line) => emit({ type: 'step-output', line }));
-  const tell = async (limit: number, argv: readonly string[]): Promise<CommandResult> => {
-    const [ran] = await node.ask([run(limit, argv)], signal);
-    lines.push(Buffer.from(ran.output + ran.errors));
-    return ran;
+  const runAndLog = async (limit: number, argv: readonly string[]): Promise<CommandResult> => {
+    const [result] = await node.ask([run(limit, argv)], signal);
+    lines.push(Buffer.from(result.output + result.errors));
+    return result;
   };
-  const failure = (one: Problem): ProblemError => {
+  const failure = (cause: Problem): ProblemError => {
     lines.end();
-    return new ProblemError({ ...one, host: node.host, evidence: lines.evidence });
+    return new ProblemError({ ...cause, host: node.host, evidence: lines.evidence });
   };
-  const lookAgain = () => look([wants(resource, layout)], state.known.contents, context);
+  const observeAgain = () => look([probesFor(resource, layout)], state.known.contents, context);
 
-  if (resource.isOff) await tell(PATIENCE, outOfServiceCommand(layout, resource));
-  let { known } = state;
+  if (resource.isOff) await runAndLog(KUBECTL_TIMEOUT_SECONDS, outOfServiceCommand(layout, resource));
+  let { known: current } = state;
   /** The uids of the pods to wait for. */
   let evicting: ReadonlySet<string> | undefined;
-  for (let spent = 0; ;) {
-    const began = performance.now();
-    if (evicting === undefined && !isCordoned(resource, known)) {
-      await tell(PATIENCE, kubectl(layout, 'cordon', resource.node));
-      known = await lookAgain();
+  for (let elapsedSeconds = 0; ;) {
+    const startedAt = performance.now();
+    if (evicting === undefined && !isCordoned(resource, current)) {
+      await runAndLog(KUBECTL_TIMEOUT_SECONDS, kubectl(layout, 'cordon', resource.node));
+      current = await observeAgain();
     }
-    const all = evictionIn(resource, known);
-    if (evicting === undefined && all && isCordoned(resource, known) && (await noteWorkloads(resource, all, context, lines))) {
+    const all = parseEvictionState(resource, current);
+    if (
+      evicting === undefined &&
+      all &&
+      isCordoned(resource, current) &&
+      (await annotateWorkloads(resource, all, context, lines))
+    ) {
       evicting = new Set(all.leaving.map(({ uid }) => uid));
       if (!resource.isOff) await keepDnsUp(all, context);
     }
-    const left = evictionIn(resource, known, evicting);
-    if (evicting && left?.leaving.length === 0) break;
-    // kubectl refuses the whole node for them, however often it is asked
-    if (left && left.bare.length > 0 && !resource.losesPods) throw failure(problem('leave.bare-pods', { pods: left.bare }));
-    if (spent >= seconds) throw failure(heldUp(left, seconds));
+    const remaining = parseEvictionState(resource, current, evicting);
+    if (evicting && remaining?.leaving.length === 0) break;
+    // kubectl refuses to drain a node with pods that have no controller, so retrying is pointless
+    if (remaining && remaining.bare.length > 0 && !resource.losesPods)
+      throw failure(problem('leave.bare-pods', { pods: remaining.bare }));
+    if (elapsedSeconds >= seconds) throw failure(blockedProblem(remaining, seconds));
 
-    // a round lists the pods anew, so it must not evict the successors that tolerate the cordon again and again
-    const staying = left?.leaving.filter(({ endsAt }) => endsAt === undefined) ?? [];
-    const successors = all?.leaving.filter(({ uid }) => evicting?.has(uid) === false) ?? [];
-    const ran =
-      evicting && staying.length > 0
-        ? await tell(ROUND + PATIENCE, drainCommand(layout, resource, ROUND, selectorWithout(successors, staying)))
+    // each round lists the pods again, so exclude replacement pods that tolerate the cordon, or they would be evicted repeatedly
+    const notYetEvicted = remaining?.leaving.filter(({ endsAt }) => endsAt === undefined) ?? [];
+    const replacements = all?.leaving.filter(({ uid }) => evicting?.has(uid) === false) ?? [];
+    const result =
+      evicting && notYetEvicted.length > 0
+        ? await runAndLog(
+            ROUND_SECONDS + KUBECTL_TIMEOUT_SECONDS,
+            drainCommand(layout, resource, ROUND_SECONDS, selectorWithout(replacements, notYetEvicted)),
+          )
         : undefined;
-    const isFullRound = ran?.errors.includes('global timeout reached') === true;
-    if (ran?.status !== 0 && !isFullRound) await sleep(node.pace.pauseMs(PAUSE * 1000), undefined, { signal });
-    known = await lookAgain();
-    spent += Math.max((performance.now() - began) / 1000, isFullRound ? ROUND : PAUSE);
+    const isFullRound = result?.errors.includes('global timeout reached') === true;
+    if (result?.status !== 0 && !isFullRound) await sleep(node.pace.pauseMs(PAUSE_SECONDS * 1000), undefined, { signal });
+    current = await observeAgain();
+    elapsedSeconds += Math.max((performance.now() - startedAt) / 1000, isFullRound ? ROUND_SECONDS : PAUSE_SECONDS);
   }
   lines.end();
-  // the pods that have come since are not this drain's
-  const none: CommandResult = { status: 0, output: '{"items":[]}', errors: '' };
+  // pods that were scheduled after the cordon are not part of this drain
+  const emptyPodList: CommandResult = { status: 0, output: '{"items":[]}', errors: '' };
   return {
-    ...known,
-    seen: { ...known.seen, runs: new Map(known.seen.runs).set(queryKey(podsQuery(layout, resource.node)), none) },
+    ...current,
+    seen: { ...current.seen, runs: new Map(current.seen.runs).set(queryKey(podsQuery(layout, resource.node)), emptyPodList) },
   };
 }
 
-function heldUp(left: Eviction | undefined, seconds: number): Problem {
-  const { leaving = [], budgets = [], overlapping = [] } = left ?? {};
-  const terminating = leaving.filter(({ endsAt }) => endsAt !== undefined);
+function blockedProblem(remaining: Eviction | undefined, seconds: number): Problem {
+  const { leaving: podsToEvict = [], budgets = [], overlapping = [] } = remaining ?? {};
+  const terminating = podsToEvict.filter(({ endsAt }) => endsAt !== undefined);
   const finalizers = [...new Set(terminating.flatMap((pod) => pod.finalizers))];
-  return problem('leave.held-up', { pods: leaving.map(({ name }) => name), budgets, seconds, overlapping, finalizers });
+  return problem('leave.held-up', { pods: podsToEvict.map(({ name }) => name), budgets, seconds, overlapping, finalizers });
 }
 
-/** Notes at the Node how many Ready pods its workloads have, if that is wanted. False if the API has failed. */
-async function noteWorkloads(
-  { node: name, notesWorkloads = false }: DrainedResource,
-  { leaving }: Eviction,
+/** Annotates the Node with the Ready pod counts of its workloads, if requested. Returns false if an API request failed. */
+async function annotateWorkloads(
+  { node: name, notesWorkloads: shouldAnnotate = false }: DrainedResource,
+  { leaving: podsToEvict }: Eviction,
   { node, signal }: ResourceContext,
   lines: OutputLines,
 ): Promise<boolean> {
-  if (!notesWorkloads || leaving.length === 0) return true;
+  if (!shouldAnnotate || podsToEvict.length === 0) return true;
   const { layout } = node;
   const succeeded = ({ status, errors }: CommandResult): boolean => {
     if (status !== 0) lines.push(Buffer.from(errors));
     return status === 0;
   };
-  const [noted, pods] = await node.ask(
-    [run(PATIENCE, kubectl(layout, ...evictedQuery(name))), run(60, kubectl(layout, ...workloadPodsQuery))],
+  const [annotation, pods] = await node.ask(
+    [run(KUBECTL_TIMEOUT_SECONDS, kubectl(layout, ...evictedQuery(name))), run(60, kubectl(layout, ...workloadPodsQuery))],
     signal,
   );
-  if (!succeeded(noted) || !succeeded(pods)) return false;
+  if (!succeeded(annotation) || !succeeded(pods)) return false;
   const now = Date.now();
-  const value = evictedValue(evictedIn(noted.output, now), readyReplicas(workloadPodsIn(pods.output), name), now);
+  const value = evictedValue(evictedIn(annotation.output, now), readyReplicas(workloadPodsIn(pods.output), name), now);
   const annotate = kubectl(layout, 'annotate', 'node', name, '--overwrite', `${evictedAnnotation}=${value}`);
-  return (await node.ask([run(PATIENCE, annotate)], signal)).every(succeeded);
+  return (await node.ask([run(KUBECTL_TIMEOUT_SECONDS, annotate)], signal)).every(succeeded);
 }
 
-/** If this fails, the drain goes on: it reports what holds it up. */
+/** Moves one CoreDNS pod off the node first. If this fails, the drain continues and reports what blocks it. */
 async function keepDnsUp({ dns: [first, second] }: Eviction, { node, signal }: ResourceContext): Promise<void> {
   if (first === undefined || second === undefined) return;
-  const seconds = 3 * ROUND;
+  const seconds = 3 * ROUND_SECONDS;
   await node.ask(
-    dnsMoveCommands(node.layout, first, seconds).map((argv) => run(seconds + PATIENCE, argv)),
+    dnsMoveCommands(node.layout, first, seconds).map((argv) => run(seconds + KUBECTL_TIMEOUT_SECONDS, argv)),
     signal,
   );
 }

@@ -8,23 +8,23 @@ const resource = { kind: 'etcd-member', member, wanted: 'voter', pki, timeoutSec
 
 let context: Reconciling['context'];
 let states: Reconciling['states'];
-/** The members in etcd's list. m1 is asked. */
-let listed: readonly { readonly name: string; readonly learner?: boolean }[];
+/** etcd's member list, as m1 reports it. */
+let memberList: readonly { readonly name: string; readonly learner?: boolean }[];
 /** How many times etcd answers before it loses its quorum. */
-let answers: number;
-let said: string[];
+let responsesLeft: number;
+let memberCommands: string[];
 /** The result of a change by etcdctl. */
 let change: () => { readonly status: number; readonly errors?: string };
 beforeEach(() => {
   let node: Reconciling['node'];
   ({ node, context, states } = reconciling());
-  listed = [{ name: 'm1' }, { name: 'm4', learner: true }];
-  answers = Infinity;
-  said = [];
+  memberList = [{ name: 'm1' }, { name: 'm4', learner: true }];
+  responsesLeft = Infinity;
+  memberCommands = [];
   node.run = (argv) => {
     if (argv.includes('list')) {
-      if (answers-- <= 0) return { status: 1 };
-      const members = listed.map(({ name, learner = false }) => ({
+      if (responsesLeft-- <= 0) return { status: 1 };
+      const members = memberList.map(({ name, learner = false }) => ({
         ...{ ID: Number(name.slice(1)), name, isLearner: learner },
         peerURLs: [`https://10.0.0.1${name.slice(1)}:2380`],
       }));
@@ -32,20 +32,20 @@ beforeEach(() => {
     }
     const one = { Status: { header: { member_id: 1 }, leader: 1, raftAppliedIndex: 10 } };
     if (argv.includes('status')) return { status: 0, output: JSON.stringify([one]) };
-    said.push(argv.slice(argv.indexOf('member') + 1).join(' '));
+    memberCommands.push(argv.slice(argv.indexOf('member') + 1).join(' '));
     return change();
   };
 });
 
-test('a member is a voter once etcd has confirmed it, even if an election follows and nobody answers', async () => {
+test('a member counts as promoted once etcd has confirmed it, even if a leader election follows', async () => {
   expect(await states([resource])).toEqual(['unsatisfied']);
   change = () => {
-    listed = [{ name: 'm1' }, { name: 'm4' }];
-    answers = 1;
+    memberList = [{ name: 'm1' }, { name: 'm4' }];
+    responsesLeft = 1;
     return { status: 0 };
   };
   expect(await reconcile([resource], context)).toBe('changed');
-  expect(said).toEqual(['promote 4']);
+  expect(memberCommands).toEqual(['promote 4']);
 });
 
 test("if etcd refuses to promote a member, the problem has etcd's reason", async () => {
@@ -57,11 +57,11 @@ test("if etcd refuses to promote a member, the problem has etcd's reason", async
 });
 
 test('no member is added while a voter is unreachable; the voter is named', async () => {
-  listed = [{ name: 'm1' }, { name: 'm2' }];
+  memberList = [{ name: 'm1' }, { name: 'm2' }];
   const wanted = { ...resource, wanted: 'unstarted', timeoutSeconds: -1 } as const;
   expect(await codeOf(reconcile([wanted], context))).toMatchObject({
     code: 'etcd.member-unchanged',
     params: { amiss: ['etcd-away: m2'] },
   });
-  expect(said).toEqual([]);
+  expect(memberCommands).toEqual([]);
 });

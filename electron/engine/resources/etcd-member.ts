@@ -23,33 +23,36 @@ const listQuery = ({ pki }: EtcdMemberResource, layout: HostLayout): ResourceQue
   argv: [layout.etcdctl, ...etcdMembersQuery(pki)],
 });
 
-const wants = (resource: EtcdMemberResource, layout: HostLayout): Probes => ({ runs: [listQuery(resource, layout)] });
+const probesFor = (resource: EtcdMemberResource, layout: HostLayout): Probes => ({ runs: [listQuery(resource, layout)] });
 
 /** A member in etcd's list. */
 export const etcdMember: SlowKind<EtcdMemberResource> = {
-  wants,
-  differences: (resource, { layout, seen }) => {
-    const members = etcdMembersOf(seen.runs.get(queryKey(listQuery(resource, layout).argv))?.output ?? '');
+  wants: probesFor,
+  differences: (resource, { layout, seen: observed }) => {
+    const members = etcdMembersOf(observed.runs.get(queryKey(listQuery(resource, layout).argv))?.output ?? '');
     const { stage, isWanted } = members ? stageIn(members, resource) : { stage: 'not known', isWanted: false };
     return isWanted ? [] : [{ aspect: 'member', found: stage, wanted: resource.wanted }];
   },
   reconcile,
 };
 
-const pauseMs = 500;
+const pollIntervalMs = 500;
 
-/** The present members of etcd, from the member on this host; undefined if it has no quorum. */
+/** Queries etcd's current membership from the member on this host; undefined if it has no quorum. */
 export async function membershipNow(node: Node, pki: EtcdClientPki, signal: AbortSignal): Promise<Membership | undefined> {
-  const [list, states] = await node.ask([run(10, [node.layout.etcdctl, ...etcdMembersQuery(pki)]), askStates(node, pki)], signal);
-  return membershipOf(list, states);
+  const [list, states] = await node.ask(
+    [run(10, [node.layout.etcdctl, ...etcdMembersQuery(pki)]), statusRequest(node, pki)],
+    signal,
+  );
+  return parseMembership(list, states);
 }
 
-const askStates = (node: Node, pki: EtcdClientPki) => run(20, [node.layout.etcdctl, ...etcdStatusQuery(pki)]);
+const statusRequest = (node: Node, pki: EtcdClientPki) => run(20, [node.layout.etcdctl, ...etcdStatusQuery(pki)]);
 
-function membershipOf(list: CommandResult | undefined, states: CommandResult): Membership | undefined {
-  const answer = list?.output ?? '';
-  const members = etcdMembersOf(answer);
-  return members && { members, asked: etcdAnsweredBy(answer), states: etcdStates(states.output) ?? [] };
+function parseMembership(list: CommandResult | undefined, states: CommandResult): Membership | undefined {
+  const output = list?.output ?? '';
+  const members = etcdMembersOf(output);
+  return members && { members, asked: etcdAnsweredBy(output), states: etcdStates(states.output) ?? [] };
 }
 
 /**
@@ -57,19 +60,23 @@ function membershipOf(list: CommandResult | undefined, states: CommandResult): M
  * interruption. Waits while something prevents the change, or while etcd refuses it.
  * @throws {ProblemError} `etcd.member-unchanged`, with what prevented the change until the time was up
  */
-async function reconcile(resource: EtcdMemberResource, context: ResourceContext, { known }: ReconcileState): Promise<DiffInput> {
+async function reconcile(
+  resource: EtcdMemberResource,
+  context: ResourceContext,
+  { known: current }: ReconcileState,
+): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
   const { member, wanted, pki, timeoutSeconds } = resource;
   const deadline = new Deadline(timeoutSeconds, node);
-  let told = '';
+  let lastReported = '';
   for (;;) {
-    const [states] = await node.ask([askStates(node, pki)], signal);
-    // the answer that was seen here counts; a moment later there may be an election and no answer
-    const now = await look([wants(resource, layout)], known.contents, context);
-    const membership = membershipOf(now.seen.runs.get(queryKey(listQuery(resource, layout).argv)), states);
+    const [states] = await node.ask([statusRequest(node, pki)], signal);
+    // this observation is final; a moment later there may be a leader election and no response
+    const latest = await look([probesFor(resource, layout)], current.contents, context);
+    const membership = parseMembership(latest.seen.runs.get(queryKey(listQuery(resource, layout).argv)), states);
     const next: NextChange = membership ? nextChange(resource, membership) : { kind: 'wait', unmet: [unmet('etcd-silent')] };
-    if (next.kind === 'nothing') return now;
+    if (next.kind === 'nothing') return latest;
     const attempts = next.kind === 'change' ? [run(20, [node.layout.etcdctl, ...etcdctl(pki), ...next.words])] : [];
     const [attempt] = await node.ask(attempts, signal);
     const evidence = evidenceOf(attempt?.errors ?? '', 3);
@@ -82,8 +89,8 @@ async function reconcile(resource: EtcdMemberResource, context: ResourceContext,
     }
     if (attempt?.status === 0) continue;
     const what = waitingFor(reasons);
-    if (what !== told) emit({ type: 'step-waiting', what });
-    told = what;
-    await sleep(node.pace.pauseMs(pauseMs), undefined, { signal });
+    if (what !== lastReported) emit({ type: 'step-waiting', what });
+    lastReported = what;
+    await sleep(node.pace.pauseMs(pollIntervalMs), undefined, { signal });
   }
 }

@@ -14,50 +14,55 @@ import { kubectl } from '../../../shared/model/host-layout.ts';
 import type { Node } from '../node/node.ts';
 import { type CommandResult, run } from '../node/verbs.ts';
 
-/** How many objects one kubectl asks for: it sends a request for each, five a second. */
-const AT_ONCE = 50;
+/** How many objects one kubectl call gets: it sends one request per object, five per second. */
+const BATCH_SIZE = 50;
 
-/** A query that failed, or whose answer cannot be read. */
+/** A query that failed, or whose output cannot be parsed. */
 export interface Unanswered {
   readonly failed: CommandResult;
 }
 
-/** Asks a master what its cluster has in the place of these objects. Changes nothing, and needs no file on the host. */
+/** Queries a master for existing objects with the same names as these. Changes nothing, and needs no file on the host. */
 export async function askExisting(
   node: Node,
   wanted: readonly KubernetesObject[],
   signal: AbortSignal,
 ): Promise<Existing | Unanswered> {
-  const ask = async (query: readonly string[]): Promise<{ ran: CommandResult; found: ExistingObject[] | undefined }> => {
-    const [ran] = await node.ask([run(40, kubectl(node.layout, ...query))], signal);
-    return { ran, found: ran.status === 0 ? existingIn(ran.output) : undefined };
+  const runQuery = async (query: readonly string[]): Promise<{ result: CommandResult; found: ExistingObject[] | undefined }> => {
+    const [result] = await node.ask([run(40, kubectl(node.layout, ...query))], signal);
+    return { result, found: result.status === 0 ? existingIn(result.output) : undefined };
   };
   const objects: ExistingObject[] = [];
-  const guarded = wanted.filter((object) => !isShared(object));
-  const batches = batchesOf(guarded, ({ metadata }) => metadata.namespace ?? '');
+  const exclusive = wanted.filter((object) => !isShared(object));
+  const batches = splitIntoBatches(exclusive, ({ metadata }) => metadata.namespace ?? '');
   for (let batch = batches.shift(); batch !== undefined; batch = batches.shift()) {
-    const { ran, found } = await ask(objectsQuery(batch));
+    const { result, found } = await runQuery(objectsQuery(batch));
     objects.push(...(found ?? []));
     if (found) continue;
-    // one kind whose definition is still to come fails the whole query
-    const kind = undefinedKindIn(ran.errors, batch);
-    if (kind === undefined) return { failed: ran };
-    const parts = batchesOf(batch, (object) => (object.kind === kind ? typeOf(object) : ''));
+    // one kind whose CRD is not installed yet fails the whole query
+    const kind = undefinedKindIn(result.errors, batch);
+    if (kind === undefined) return { failed: result };
+    const parts = splitIntoBatches(batch, (object) => (object.kind === kind ? typeOf(object) : ''));
     if (parts.length > 1) batches.push(...parts);
   }
   const classes: ExistingObject[] = [];
   for (const type of new Set(wanted.filter(isDefaultClass).map(typeOf))) {
-    const { ran, found } = await ask(classesQuery(type));
-    if (!found) return { failed: ran };
+    const { result, found } = await runQuery(classesQuery(type));
+    if (!found) return { failed: result };
     classes.push(...found);
   }
   return { objects, classes };
 }
 
-/** Objects with the same key, at most `AT_ONCE` in a batch. */
-function batchesOf(objects: readonly KubernetesObject[], keyOf: (object: KubernetesObject) => string): KubernetesObject[][] {
+/** Groups objects by key, into batches of at most `BATCH_SIZE`. */
+function splitIntoBatches(
+  objects: readonly KubernetesObject[],
+  keyOf: (object: KubernetesObject) => string,
+): KubernetesObject[][] {
   return [...new Set(objects.map(keyOf))].flatMap((key) => {
     const same = objects.filter((object) => keyOf(object) === key);
-    return Array.from({ length: Math.ceil(same.length / AT_ONCE) }, (_, i) => same.slice(i * AT_ONCE, (i + 1) * AT_ONCE));
+    return Array.from({ length: Math.ceil(same.length / BATCH_SIZE) }, (_, i) =>
+      same.slice(i * BATCH_SIZE, (i + 1) * BATCH_SIZE),
+    );
   });
 }

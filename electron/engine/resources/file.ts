@@ -14,18 +14,18 @@ const contentOf = (resource: FileResource, { contents }: DiffInput): Buffer => {
 
 export const file: QuickKind<FileResource> = {
   wants: ({ path }) => ({ paths: [path] }),
-  differences: (resource, known) => {
-    const state = stateOf(known, resource.path);
+  differences: (resource, current) => {
+    const state = stateOf(current, resource.path);
     if (resource.unlessPresent && state.type !== 'missing') return [];
     const found = differsAs('file', state, resource.mode);
     if (state.type !== 'file') return found;
-    const wanted = sha256(contentOf(resource, known));
+    const wanted = sha256(contentOf(resource, current));
     if (state.digest === wanted) return found;
     // a weak secret could be guessed from its digest
     if (holdsSecret(resource.content)) return [...found, { aspect: 'content', found: 'another secret', wanted: 'the secret' }];
     return [...found, { aspect: 'content', found: state.digest, wanted }];
   },
-  changes: (resource, known) => [put(resource.path, resource.mode, contentOf(resource, known), ownershipOf(resource.path))],
+  changes: (resource, current) => [put(resource.path, resource.mode, contentOf(resource, current), ownershipOf(resource.path))],
   diff: async ({ path, content }, context) => {
     if (holdsSecret(content)) return '(secret content differs)';
     const found = await textAt(path, context);

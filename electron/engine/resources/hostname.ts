@@ -8,9 +8,9 @@ const kernelHostname = 'kernel.hostname';
 
 export const hostname: QuickKind<HostnameResource> = {
   wants: () => ({ sysctls: [kernelHostname], files: [hostnameFile] }),
-  differences: (resource, { seen }) => [
-    ...differs('name', seen.sysctls.get(kernelHostname) ?? '', resource.hostname),
-    ...differs(hostnameFile, seen.files.get(hostnameFile)?.toString('utf8').trim() ?? 'missing', resource.hostname),
+  differences: (resource, { seen: observed }) => [
+    ...differs('name', observed.sysctls.get(kernelHostname) ?? '', resource.hostname),
+    ...differs(hostnameFile, observed.files.get(hostnameFile)?.toString('utf8').trim() ?? 'missing', resource.hostname),
   ],
   changes: (resource) => [
     setHostname(resource.hostname),

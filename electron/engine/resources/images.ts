@@ -8,16 +8,16 @@ import { blobsOf, ociArchive, storedArchive } from './oci-archive.ts';
 import { repositoryOf } from '../../../shared/bundle/find.ts';
 
 type Image = ImagesResource['images'][number];
-type Standing = 'pinned' | 'unpinned' | 'other' | 'missing';
-/** An image whose unpacking was cut off is listed too. containerd unpacks the rest when a container needs it. */
-function standing({ name, digest }: ImagesResource['images'][number], present: readonly ImageState[]): Standing {
+type ImageStatus = 'pinned' | 'unpinned' | 'other' | 'missing';
+/** A partly unpacked image counts as present: containerd unpacks the rest when a container needs it. */
+function imageStatus({ name, digest }: ImagesResource['images'][number], present: readonly ImageState[]): ImageStatus {
   const image = present.find((i) => i.name === name);
   if (!image) return 'missing';
   if (image.digest !== digest) return 'other';
   return image.pinned ? 'pinned' : 'unpinned';
 }
 
-const superseded = ({ images, supersedes = [] }: ImagesResource, present: readonly ImageState[]): string[] =>
+const findSuperseded = ({ images, supersedes = [] }: ImagesResource, present: readonly ImageState[]): string[] =>
   present
     .filter(
       ({ name, pinned }) => pinned && supersedes.includes(repositoryOf(name)) && !images.some((image) => image.name === name),
@@ -26,14 +26,14 @@ const superseded = ({ images, supersedes = [] }: ImagesResource, present: readon
 
 export const images: SlowKind<ImagesResource> = {
   wants: (_, layout) => ({ images: [layout.containerdSocket] }),
-  differences: (resource, { layout, seen }) => {
-    const present = seen.images.get(layout.containerdSocket) ?? [];
+  differences: (resource, { layout, seen: observed }) => {
+    const present = observed.images.get(layout.containerdSocket) ?? [];
     return [
       ...resource.images.flatMap((image): Difference[] => {
-        const found = standing(image, present);
+        const found = imageStatus(image, present);
         return found === 'pinned' ? [] : [{ aspect: image.name, found, wanted: 'pinned' }];
       }),
-      ...superseded(resource, present).map((aspect) => ({ aspect, found: 'pinned', wanted: 'unpinned' })),
+      ...findSuperseded(resource, present).map((aspect) => ({ aspect, found: 'pinned', wanted: 'unpinned' })),
     ];
   },
   blobs: (resource, detail) =>
@@ -44,51 +44,51 @@ export const images: SlowKind<ImagesResource> = {
 };
 
 /**
- * Imports the images that the host lacks, and unpacks and pins them. Each is imported as soon as it was delivered to the host's
- * store; the others are sent from here in one archive.
+ * Imports, unpacks and pins the images that are missing on the host. Each is imported as soon as it was delivered to the host's
+ * store; the others are sent from the operator's machine in one archive.
  * @throws {ProblemError} `node.verb-failed` if containerd refuses an image
  */
 async function reconcile(resource: ImagesResource, context: ResourceContext, { progress }: ReconcileState): Promise<undefined> {
   const { node, blobs, signal } = context;
   const socket = node.layout.containerdSocket;
-  const [present, held] = await node.ask([listImages(socket), content(socket)], signal);
-  const missing = resource.images.filter((image) => ['missing', 'other'].includes(standing(image, present)));
-  const unpinned = resource.images.filter((image) => standing(image, present) === 'unpinned').map((image) => image.name);
+  const [present, existingBlobs] = await node.ask([listImages(socket), content(socket)], signal);
+  const missing = resource.images.filter((image) => ['missing', 'other'].includes(imageStatus(image, present)));
+  const unpinned = resource.images.filter((image) => imageStatus(image, present) === 'unpinned').map((image) => image.name);
 
   const importWithout = async (omit: ReadonlySet<string>) => {
     const archive = await ociArchive(unsent, blobs, omit, undefined);
     await node.ask([importImages(socket, { ...archive, progress: progress.transfer(archive.size) })], signal);
   };
-  const refuses = (error: unknown) => error instanceof ProblemError && error.problems[0].code === 'node.verb-failed';
-  /** False if containerd refuses the image. It is then sent from here, which reports the reason. */
+  const isRejection = (error: unknown) => error instanceof ProblemError && error.problems[0].code === 'node.verb-failed';
+  /** Returns false if containerd rejects the image. It is then sent from the operator's machine, which reports the reason. */
   const importStored = async (image: Image): Promise<boolean> => {
     try {
-      await node.ask([importImages(socket, await storedArchive([image], blobs, held))], signal);
+      await node.ask([importImages(socket, await storedArchive([image], blobs, existingBlobs))], signal);
       return true;
     } catch (error) {
-      if (!refuses(error)) throw error;
+      if (!isRejection(error)) throw error;
       return false;
     }
   };
   const unsent: Image[] = [];
   for (const image of missing) {
-    const isHere = await isDelivered(
-      blobsOf(image).filter((digest) => !held.has(digest)),
+    const isInStore = await isDelivered(
+      blobsOf(image).filter((digest) => !existingBlobs.has(digest)),
       context,
       progress,
     );
-    if (!isHere || !(await importStored(image))) unsent.push(image);
+    if (!isInStore || !(await importStored(image))) unsent.push(image);
   }
   if (unsent.length > 0) {
     try {
-      await importWithout(held);
+      await importWithout(existingBlobs);
     } catch (error) {
       // blobs that belong to no image may be deleted by containerd's garbage collection before the import
-      if (!refuses(error) || held.size === 0) throw error;
+      if (!isRejection(error) || existingBlobs.size === 0) throw error;
       await importWithout(new Set());
     }
   }
   if (unpinned.length > 0) await node.ask([pin(socket, unpinned)], signal);
-  const earlier = superseded(resource, present);
-  if (earlier.length > 0) await node.ask([unpin(socket, earlier)], signal);
+  const outdated = findSuperseded(resource, present);
+  if (outdated.length > 0) await node.ask([unpin(socket, outdated)], signal);
 }

@@ -6,10 +6,10 @@ import { barqueFiles } from '../../../shared/model/layout.ts';
 export const inventory: QuickKind<InventoryResource> = {
   wants: () => ({ files: [inventoried, barqueFiles.mark] }),
   differences: ({ directories }, { seen: { files } }) => {
-    const noted = files.get(inventoried)?.toString('utf8').split('\n');
-    // an earlier release has begun here: the cluster's own files would be taken for the site's
-    if (noted === undefined && files.get(barqueFiles.mark) !== undefined) return [];
-    return directories.every((path) => noted?.includes(path)) ? [] : differs('inventoried', 'no', 'yes');
+    const recorded = files.get(inventoried)?.toString('utf8').split('\n');
+    // an earlier release has already deployed here: the cluster's files would be mistaken for pre-existing ones
+    if (recorded === undefined && files.get(barqueFiles.mark) !== undefined) return [];
+    return directories.every((path) => recorded?.includes(path)) ? [] : differs('inventoried', 'no', 'yes');
   },
   changes: ({ directories }) => [takeInventory(directories)],
 };

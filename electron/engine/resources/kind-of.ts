@@ -4,5 +4,5 @@ import * as all from './kinds.ts';
 
 const kinds: { readonly [K in KindName]: Kind<ResourceOf<K>> } = all;
 
-/** The part of a resource's kind that works on hosts. */
+/** Returns the host-side implementation of a resource's kind. */
 export const kindOf = <K extends KindName>(resource: ResourceOf<K>): Kind<ResourceOf<K>> => kinds[resource.kind];

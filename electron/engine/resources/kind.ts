@@ -16,10 +16,10 @@ export interface DiffInput {
 interface Diffable<R> {
   readonly wants: (resource: R, layout: HostLayout) => Probes;
   /** The differences between the resource and the host; empty if it is satisfied. */
-  readonly differences: (resource: R, known: DiffInput) => Difference[];
-  /** The files that a program was started with. If one changes, the program must restart. */
+  readonly differences: (resource: R, current: DiffInput) => Difference[];
+  /** The files that a process was started with. If one changes, the process must restart. */
   readonly watches?: (resource: R) => readonly string[];
-  /** The digests of its blobs; if differences are given, only of those that the host lacks. */
+  /** The digests of the resource's blobs; if differences are given, only of those missing on the host. */
   readonly blobs?: (resource: R, detail?: readonly Difference[]) => readonly string[];
   /** The changes in its document, for `barque plan`; secrets are never shown. */
   readonly diff?: (resource: R, context: ResourceContext) => Promise<string | undefined>;
@@ -27,9 +27,9 @@ interface Diffable<R> {
 
 /** A kind that needs only a few requests, so several resources share a round trip. */
 export interface QuickKind<R> extends Diffable<R> {
-  readonly changes: (resource: R, known: DiffInput) => Ask<void>[];
-  /** What must be in the host's store first. */
-  readonly sends?: (resource: R, known: DiffInput) => Upload | undefined;
+  readonly changes: (resource: R, current: DiffInput) => Ask<void>[];
+  /** The content that must be uploaded to the host's store first. */
+  readonly sends?: (resource: R, current: DiffInput) => Upload | undefined;
 }
 
 /** Content for a host's store. Several resources may need it; the same `content` is sent once. */
@@ -40,10 +40,10 @@ export interface Upload {
 
 /** A kind that takes time: its resources are applied one after the other. */
 export interface SlowKind<R> extends Diffable<R> {
-  /** Whether earlier resources of its step can make work for it, so that it is observed again even if it was satisfied. */
+  /** Whether earlier resources of its step can invalidate it, so that it is observed again even if it was satisfied. */
   readonly followsOthers?: (resource: R) => boolean;
   /** Applies the resource. Returns what was observed afterwards; if it returns undefined, the resource is observed again. */
-  readonly reconcile: (resource: R, context: ResourceContext, now: ReconcileState) => Promise<DiffInput | undefined>;
+  readonly reconcile: (resource: R, context: ResourceContext, state: ReconcileState) => Promise<DiffInput | undefined>;
 }
 
 /** What `reconcile` gets besides the context. */
@@ -53,16 +53,17 @@ export interface ReconcileState {
   readonly progress: Progress;
 }
 
-/** A kind that tests something and changes nothing that lasts. */
+/** A kind that checks something and makes no lasting change. */
 export interface HealthCheckKind<R> extends Diffable<R> {
-  /** Its step counts as one that has changed something. */
+  /** Set if the check is disruptive: its step then counts as changed. */
   readonly disturbs?: true;
+  /** Runs the check. */
   readonly prove: (resource: R, context: ResourceContext) => Promise<void>;
 }
 
 export type Kind<R> = QuickKind<R> | SlowKind<R> | HealthCheckKind<R>;
 
-/** A list with the difference, or an empty one if the values are equal. */
+/** Returns a list with the difference, or an empty list if the values are equal. */
 export const differs = (aspect: string, found: string, wanted: string): Difference[] =>
   found === wanted ? [] : [{ aspect, found, wanted }];
 

@@ -1,4 +1,4 @@
-// What happens on a host for each kind in shared/plan/resources/kinds.ts: one line each, with the same names.
+// The host-side implementation of each kind in shared/plan/resources/kinds.ts: one line each, with the same names.
 export { absent } from './absent.ts';
 export { backup } from './backup.ts';
 export { binary } from './binary.ts';

@@ -22,18 +22,21 @@ const resource: LabelsResource = {
 let node: MemoryNode;
 let context: ResourceContext;
 let changes: string[][];
-let kept: { labels: Record<string, string>; taints: { key: string; value?: string; effect: string }[] };
+let nodeObject: { labels: Record<string, string>; taints: { key: string; value?: string; effect: string }[] };
 beforeEach(() => {
   node = new MemoryNode();
   changes = [];
-  kept = { labels: { tier: 'web', rack: 'r7', old: '1', theirs: '1' }, taints: [{ key: 'gone', effect: 'NoExecute' }] };
+  nodeObject = { labels: { tier: 'web', rack: 'r7', old: '1', theirs: '1' }, taints: [{ key: 'gone', effect: 'NoExecute' }] };
   node.run = (argv) => {
     const verb = argv.findIndex((word) => word === 'label' || word === 'taint');
     if (verb < 0)
-      return { status: 0, output: JSON.stringify({ metadata: { labels: kept.labels }, spec: { taints: kept.taints } }) };
+      return {
+        status: 0,
+        output: JSON.stringify({ metadata: { labels: nodeObject.labels }, spec: { taints: nodeObject.taints } }),
+      };
     changes.push(argv.slice(verb));
-    if (argv[verb] === 'label') kept.labels = { tier: 'db', rack: 'r7', theirs: '1' };
-    else kept.taints = [{ key: 'only', value: 'db', effect: 'NoSchedule' }];
+    if (argv[verb] === 'label') nodeObject.labels = { tier: 'db', rack: 'r7', theirs: '1' };
+    else nodeObject.taints = [{ key: 'only', value: 'db', effect: 'NoSchedule' }];
     return { status: 0 };
   };
   context = {
@@ -46,10 +49,10 @@ beforeEach(() => {
     signal: new AbortController().signal,
   };
 });
-const diffed = async () => (await observeAll([resource], context)).flatMap(({ detail }) => detail);
+const observeDifferences = async () => (await observeAll([resource], context)).flatMap(({ detail }) => detail);
 
-test('labels and taints are set and removed by name; those of others stay', async () => {
-  expect((await diffed()).map(({ aspect, found, wanted }) => `${aspect}: ${found} -> ${wanted}`)).toEqual([
+test('sets and removes labels and taints by name, and leaves others alone', async () => {
+  expect((await observeDifferences()).map(({ aspect, found, wanted }) => `${aspect}: ${found} -> ${wanted}`)).toEqual([
     'tier: web -> db',
     'old: 1 -> missing',
     'only:NoSchedule: missing -> db',
@@ -60,11 +63,11 @@ test('labels and taints are set and removed by name; those of others stay', asyn
     ['label', 'node', 'w1', '--overwrite', 'tier=db', 'rack=r7', 'old-'],
     ['taint', 'node', 'w1', '--overwrite', 'only=db:NoSchedule', 'gone:NoExecute-'],
   ]);
-  expect(await diffed()).toEqual([]);
+  expect(await observeDifferences()).toEqual([]);
   expect(await reconcile([resource], context)).toBe('satisfied');
 });
 
-test.each(['', 'not JSON', '{"metadata":5}'])('an API that answers %j has none of them', async (output) => {
+test.each(['', 'not JSON', '{"metadata":5}'])('reports the node as not answering if kubectl prints %j', async (output) => {
   node.run = () => ({ status: output === '' ? 1 : 0, output });
-  expect(await diffed()).toEqual([{ aspect: 'node', found: 'no answer', wanted: 'an answer' }]);
+  expect(await observeDifferences()).toEqual([{ aspect: 'node', found: 'no answer', wanted: 'an answer' }]);
 });

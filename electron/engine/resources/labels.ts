@@ -7,7 +7,7 @@ import type { Difference } from './context.ts';
 import { differs, type DiffInput, type QuickKind } from './kind.ts';
 import { queryKey, type ResourceQuery } from './seen.ts';
 
-const question = ({ node }: LabelsResource, layout: HostLayout): ResourceQuery => ({
+const nodeQuery = ({ node }: LabelsResource, layout: HostLayout): ResourceQuery => ({
   seconds: 20,
   argv: kubectl(layout, 'get', 'node', node, '-o', 'json'),
 });
@@ -19,10 +19,10 @@ const kubeNode = z.object({
     .prefault({}),
 });
 
-/** The labels and taints that a node has now; undefined if the API did not answer. */
-function found(resource: LabelsResource, { layout, seen }: DiffInput) {
-  const ran = seen.runs.get(queryKey(question(resource, layout).argv));
-  const node = ran?.status === 0 ? kubeNode.safeParse(jsonIn(ran.output)).data : undefined;
+/** Parses a node's current labels and taints; undefined if the API did not respond. */
+function parseLabelsAndTaints(resource: LabelsResource, { layout, seen: observed }: DiffInput) {
+  const result = observed.runs.get(queryKey(nodeQuery(resource, layout).argv));
+  const node = result?.status === 0 ? kubeNode.safeParse(jsonIn(result.output)).data : undefined;
   if (node === undefined) return undefined;
   const taints = new Map(node.spec.taints.map((taint) => [taintName(taint), taint.value]));
   return { labels: new Map(Object.entries(node.metadata.labels)), taints };
@@ -30,28 +30,28 @@ function found(resource: LabelsResource, { layout, seen }: DiffInput) {
 
 const missing = 'missing';
 
-function differencesOf(resource: LabelsResource, known: DiffInput): Difference[] {
-  const now = found(resource, known);
-  if (now === undefined) return [{ aspect: 'node', found: 'no answer', wanted: 'an answer' }];
+function diffLabels(resource: LabelsResource, current: DiffInput): Difference[] {
+  const actual = parseLabelsAndTaints(resource, current);
+  if (actual === undefined) return [{ aspect: 'node', found: 'no answer', wanted: 'an answer' }];
   const { labels, taints, unwanted } = resource;
   return [
-    ...Object.entries(labels).flatMap(([key, value]) => differs(key, now.labels.get(key) ?? missing, value)),
-    ...unwanted.labels.flatMap((key) => differs(key, now.labels.get(key) ?? missing, missing)),
-    ...taints.flatMap((taint) => differs(taintName(taint), now.taints.get(taintName(taint)) ?? missing, taint.value)),
-    ...unwanted.taints.flatMap((taint) => differs(taintName(taint), now.taints.get(taintName(taint)) ?? missing, missing)),
+    ...Object.entries(labels).flatMap(([key, value]) => differs(key, actual.labels.get(key) ?? missing, value)),
+    ...unwanted.labels.flatMap((key) => differs(key, actual.labels.get(key) ?? missing, missing)),
+    ...taints.flatMap((taint) => differs(taintName(taint), actual.taints.get(taintName(taint)) ?? missing, taint.value)),
+    ...unwanted.taints.flatMap((taint) => differs(taintName(taint), actual.taints.get(taintName(taint)) ?? missing, missing)),
   ];
 }
 
 export const labels: QuickKind<LabelsResource> = {
-  wants: (resource, layout) => ({ runs: [question(resource, layout)] }),
-  differences: differencesOf,
-  changes: (resource, known) => {
-    const there = found(resource, known)?.taints;
+  wants: (resource, layout) => ({ runs: [nodeQuery(resource, layout)] }),
+  differences: diffLabels,
+  changes: (resource, current) => {
+    const existingTaints = parseLabelsAndTaints(resource, current)?.taints;
     // kubectl refuses to remove a taint that is not there
-    const taints = resource.unwanted.taints.filter((taint) => there?.has(taintName(taint)) === true);
+    const taints = resource.unwanted.taints.filter((taint) => existingTaints?.has(taintName(taint)) === true);
     const present = { ...resource, unwanted: { ...resource.unwanted, taints } };
     return [labelArguments(present), taintArguments(present)].flatMap((args) =>
-      args ? [run(20, kubectl(known.layout, ...args))] : [],
+      args ? [run(20, kubectl(current.layout, ...args))] : [],
     );
   },
 };

@@ -7,7 +7,7 @@ import { askInLanes } from './lanes.ts';
 
 const { signal } = new AbortController();
 const digestOf = (size: number): string => `sha256:${String(size).padStart(64, '0')}`;
-const sending = (size: number): Ask<void> =>
+const uploadRequest = (size: number): Ask<void> =>
   blob(digestOf(size), 'none', {
     size,
     async *open() {
@@ -16,10 +16,10 @@ const sending = (size: number): Ask<void> =>
   });
 
 /** A host that records the sizes of the payloads in each exchange. */
-function noting(answer: () => Promise<void> = () => Promise.resolve()) {
+function recordingNode(answer: () => Promise<void> = () => Promise.resolve()) {
   const exchanges: number[][] = [];
-  const ask: Node['ask'] = async (asks) => {
-    exchanges.push(asks.map(({ payload }) => payload?.size ?? 0));
+  const ask: Node['ask'] = async (requests) => {
+    exchanges.push(requests.map(({ payload }) => payload?.size ?? 0));
     await answer();
     throw new ProblemError(problem('node.malformed', { verb: 'blob' }, { host: 'm1' }));
   };
@@ -27,8 +27,8 @@ function noting(answer: () => Promise<void> = () => Promise.resolve()) {
 }
 
 it('sends every payload once, and about the same amount in each channel', async () => {
-  const node = noting();
-  await expect(askInLanes(node, [10, 60, 20, 50, 5].map(sending), signal)).rejects.toThrow(ProblemError);
+  const node = recordingNode();
+  await expect(askInLanes(node, [10, 60, 20, 50, 5].map(uploadRequest), signal)).rejects.toThrow(ProblemError);
   expect(node.exchanges).toEqual([
     [60, 10, 5],
     [50, 20],
@@ -38,20 +38,20 @@ it('sends every payload once, and about the same amount in each channel', async 
 it('uses both channels at the same time', async () => {
   let both = () => {};
   const together = new Promise<void>((resolve) => (both = resolve));
-  const node = noting(() => {
+  const node = recordingNode(() => {
     if (node.exchanges.length === 2) both();
     return together;
   });
-  await expect(askInLanes(node, [1, 2].map(sending), signal)).rejects.toThrow(ProblemError);
+  await expect(askInLanes(node, [1, 2].map(uploadRequest), signal)).rejects.toThrow(ProblemError);
 });
 
 it('sends nothing if there is nothing to send', async () => {
-  const node = noting();
+  const node = recordingNode();
   await askInLanes(node, [], signal);
   expect(node.exchanges).toEqual([]);
 });
 
 it('reports the problems of both channels', async () => {
-  const failed = await askInLanes(noting(), [1, 2].map(sending), signal).catch((error: unknown) => error);
+  const failed = await askInLanes(recordingNode(), [1, 2].map(uploadRequest), signal).catch((error: unknown) => error);
   expect(failed).toMatchObject({ problems: [{ host: 'm1' }, { host: 'm1' }] });
 });

@@ -3,17 +3,17 @@ import { read } from '../node/verbs.ts';
 import { printable } from '../../runtime/printable.ts';
 import type { ResourceContext } from './context.ts';
 
-const LARGEST = 1024 * 1024;
+const MAX_FILE_BYTES = 1024 * 1024;
 /** How many unchanged lines are shown before and after the changes. */
-const CONTEXT = 3;
+const CONTEXT_LINES = 3;
 
-/** The login in a registry's configuration: a spec that no longer has it does not say that it is a secret. */
-const login = /(authorization["']?\s*[=:]\s*["']?basic\s+)[^"'\s]+/gi;
+/** Matches credentials in a registry's configuration. Once they are removed from the spec, nothing else marks them as secret. */
+const credentialsPattern = /(authorization["']?\s*[=:]\s*["']?basic\s+)[^"'\s]+/gi;
 
-/** The text of a file on a host, without logins and without characters that could control a terminal. */
+/** Reads a host's file for display, with credentials masked and terminal control characters removed. */
 export async function textAt(path: string, { node, signal }: ResourceContext): Promise<string> {
-  const [content] = await node.ask([read(path, LARGEST)], signal);
-  return printable(content?.toString('utf8') ?? '').replace(login, '$1********');
+  const [content] = await node.ask([read(path, MAX_FILE_BYTES)], signal);
+  return printable(content?.toString('utf8') ?? '').replace(credentialsPattern, '$1********');
 }
 
 /** The search for the shortest diff takes quadratic time, and a host's file can hold anything. The timeout is in ms. */
@@ -24,19 +24,19 @@ const searchLimits = { maxEditLength: 2000, timeout: 1000 };
  * differ too much for the search are shown as replaced completely.
  */
 export function lineDiff(before: string, after: string): string | undefined {
-  const [old, now] = [terminated(before), terminated(after)];
-  if (old === now) return undefined;
-  const patch = structuredPatch('', '', old, now, undefined, undefined, { context: CONTEXT, ...searchLimits });
-  const hunks = patch?.hunks ?? [{ newStart: 1, lines: [...prefixed('-', old), ...prefixed('+', now)] }];
+  const [oldText, newText] = [withFinalNewline(before), withFinalNewline(after)];
+  if (oldText === newText) return undefined;
+  const patch = structuredPatch('', '', oldText, newText, undefined, undefined, { context: CONTEXT_LINES, ...searchLimits });
+  const hunks = patch?.hunks ?? [{ newStart: 1, lines: [...prefixLines('-', oldText), ...prefixLines('+', newText)] }];
   return hunks
     .flatMap(({ newStart, lines }) => [`@@ line ${newStart + lines.findIndex((line) => !line.startsWith(' '))} @@`, ...lines])
     .join('\n');
 }
 
-/** A missing line break at the end is no difference. */
-const terminated = (text: string): string => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
+/** A missing final line break does not count as a difference. */
+const withFinalNewline = (text: string): string => (text === '' || text.endsWith('\n') ? text : `${text}\n`);
 
-const prefixed = (sign: string, text: string): string[] =>
+const prefixLines = (sign: string, text: string): string[] =>
   text
     .split('\n')
     .slice(0, -1)

@@ -6,8 +6,8 @@ import { stateOf } from './path-state.ts';
 
 export const link: QuickKind<LinkResource> = {
   wants: ({ path }) => ({ paths: [path] }),
-  differences: ({ path, to, unlessPresent }, known) => {
-    const state = stateOf(known, path);
+  differences: ({ path, to, unlessPresent }, current) => {
+    const state = stateOf(current, path);
     if (unlessPresent && state.type !== 'missing') return [];
     if (state.type !== 'link') return [{ aspect: 'type', found: state.type, wanted: 'link' }];
     return differs('target', state.to, to);

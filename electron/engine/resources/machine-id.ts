@@ -6,10 +6,10 @@ import { stateOf } from './path-state.ts';
 
 export const machineId: QuickKind<MachineIdResource> = {
   wants: () => ({ files: [machineIdFile], paths: [dbusIdFile] }),
-  differences: ({ id }, { seen }) => differs(machineIdFile, oneLine(seen.files.get(machineIdFile)?.toString()), id),
-  changes: ({ id }, known) => {
-    const paths = stateOf(known, dbusIdFile).type === 'file' ? [dbusIdFile, machineIdFile] : [machineIdFile];
-    // no copy is kept: a reset must not make the host a clone again
+  differences: ({ id }, { seen: observed }) => differs(machineIdFile, oneLine(observed.files.get(machineIdFile)?.toString()), id),
+  changes: ({ id }, current) => {
+    const paths = stateOf(current, dbusIdFile).type === 'file' ? [dbusIdFile, machineIdFile] : [machineIdFile];
+    // no backup copy is kept: a reset must not restore the duplicate id
     return [...paths.map((path) => put(path, 0o444, Buffer.from(`${id}\n`), 'secret')), change(readIdAgain)];
   },
 };

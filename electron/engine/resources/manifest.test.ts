@@ -54,15 +54,17 @@ describe('a manifest', () => {
     expect([applied, [...node.files.keys()]]).toEqual([undefined, []]);
   });
 
-  it('is looked at again if the API does not answer right after it was applied', async () => {
+  it('is observed again if the API does not respond right after it was applied', async () => {
     const run = node.run;
-    let silent = 1;
+    let failuresLeft = 1;
     node.run = (argv) =>
-      argv.includes('get') && applied !== undefined && silent-- > 0 ? { status: 1, errors: 'TLS handshake timeout' } : run(argv);
+      argv.includes('get') && applied !== undefined && failuresLeft-- > 0
+        ? { status: 1, errors: 'TLS handshake timeout' }
+        : run(argv);
     expect(await reconcile([manifest], context)).toBe('changed');
   });
 
-  it('waits for an API that does not answer yet, but not after a refusal', async () => {
+  it('is retried while the API is unreachable, but not if the API rejects it', async () => {
     const run = node.run;
     let refusals = 1;
     node.run = (argv) => (argv.includes('apply') && refusals-- > 0 ? { status: 1, errors: 'connection refused' } : run(argv));

@@ -18,14 +18,14 @@ import { stateOf } from './path-state.ts';
 import { queryKey, type ResourceQuery } from './seen.ts';
 
 const mode = 0o600;
-/** How long to wait for an API server that is starting or electing a leader, in seconds. */
-const PATIENCE = 60;
+/** How long to wait for an API server that is starting or electing a leader. */
+const API_TIMEOUT_SECONDS = 60;
 
-/** The documents of a manifest with the annotation. */
-function annotated(content: string): { text: string; count: number } {
+/** Adds the digest annotation to every object of a manifest. */
+function annotate(content: string): { text: string; count: number } {
   const objects = objectsIn(content).map((object) => {
     const annotations = { ...object.metadata.annotations, [digestAnnotation]: sha256(content) };
-    // in the order of before: the text is compared with that on the host
+    // keep the key order: the text is compared with the file on the host
     return { ...object, metadata: { ...object.metadata, annotations } };
   });
   return { text: yaml(...objects), count: objects.length };
@@ -36,48 +36,52 @@ const template =
   `{{define "digest"}}{{with .metadata.annotations}}{{index . "${digestAnnotation}"}}{{end}}{{"\\n"}}{{end}}` +
   '{{if .items}}{{range .items}}{{template "digest" .}}{{end}}{{else}}{{template "digest" .}}{{end}}';
 
-const question = ({ path }: ManifestResource, layout: HostLayout): ResourceQuery => ({
+const digestQuery = ({ path }: ManifestResource, layout: HostLayout): ResourceQuery => ({
   seconds: 20,
   argv: kubectl(layout, 'get', '-f', path, '-o', `go-template=${template}`),
 });
 
 export const manifest: SlowKind<ManifestResource> = {
-  wants: (resource, layout) => ({ paths: [resource.path], runs: [question(resource, layout)] }),
-  differences: (resource, known): Difference[] => {
-    const { text, count } = annotated(resource.content);
-    const state = stateOf(known, resource.path);
+  wants: (resource, layout) => ({ paths: [resource.path], runs: [digestQuery(resource, layout)] }),
+  differences: (resource, current): Difference[] => {
+    const { text, count } = annotate(resource.content);
+    const state = stateOf(current, resource.path);
     const file = state.type === 'file' ? differs('content', state.digest, sha256(text)) : differs('type', state.type, 'file');
-    const ran = known.seen.runs.get(queryKey(question(resource, known.layout).argv));
-    if (ran?.status !== 0) {
-      const why = evidenceOf(ran?.errors ?? '', 1)[0] ?? 'no answer';
-      return [...file, { aspect: 'objects', found: why.slice(0, 200), wanted: `${count} in the cluster` }];
+    const result = current.seen.runs.get(queryKey(digestQuery(resource, current.layout).argv));
+    if (result?.status !== 0) {
+      const reason = evidenceOf(result?.errors ?? '', 1)[0] ?? 'no answer';
+      return [...file, { aspect: 'objects', found: reason.slice(0, 200), wanted: `${count} in the cluster` }];
     }
-    const standing = ran.output.split('\n').filter((line) => line === sha256(resource.content)).length;
-    return [...file, ...differs('objects', `${standing} of ${count} as in the file`, `${count} of ${count} as in the file`)];
+    const upToDate = result.output.split('\n').filter((line) => line === sha256(resource.content)).length;
+    return [...file, ...differs('objects', `${upToDate} of ${count} as in the file`, `${count} of ${count} as in the file`)];
   },
   // the objects in the API have defaults and another order, so the whole file is shown
   diff: ({ content }) => Promise.resolve(lineDiff('', content)),
   reconcile,
 };
 
-/** Messages of the API or its network during a start, an election, or right after a new kind was defined. */
-const passing =
+/** Transient errors of the API or the network: during a start, a leader election, or right after a CRD was created. */
+const transientError =
   /connection refused|connection reset|i\/o timeout|timed out|TLS handshake|Client\.Timeout|deadline exceeded|EOF|no route to host|unable to handle|ServiceUnavailable|etcdserver|too many requests|InternalError|no matches for kind|not yet ready/i;
 
-/** The same for a query, which begins with the lists of the API's kinds. */
-const unread = /couldn't get|was refused/;
-const TIMED_OUT = 124;
+/** Further transient errors of a query, which begins with API discovery. */
+const discoveryError = /couldn't get|was refused/;
+const TIMEOUT_EXIT_STATUS = 124;
 
 /**
  * Applies the objects server-side, and waits for an API that does not answer yet.
- * @throws {ProblemError} `manifest.refused`, with what kubectl printed; as `refuseConflicts`
+ * @throws {ProblemError} `manifest.refused`, with what kubectl printed; as `assertNoConflicts`
  */
-async function reconcile(resource: ManifestResource, context: ResourceContext, { known }: ReconcileState): Promise<DiffInput> {
+async function reconcile(
+  resource: ManifestResource,
+  context: ResourceContext,
+  { known: current }: ReconcileState,
+): Promise<DiffInput> {
   const { node, emit, signal } = context;
   const { path, content } = resource;
-  // before the file is there, by which a person would delete its objects
-  await refuseConflicts(resource, context);
-  await node.ask([put(path, mode, Buffer.from(annotated(content).text), ownershipOf(path))], signal);
+  // check before writing the file, because an operator might use the file to delete its objects
+  await assertNoConflicts(resource, context);
+  await node.ask([put(path, mode, Buffer.from(annotate(content).text), ownershipOf(path))], signal);
   // The server refuses unknown fields in any case. To validate, kubectl would have it build OpenAPI documents first, for seconds.
   const apply = kubectl(
     context.node.layout,
@@ -89,26 +93,26 @@ async function reconcile(resource: ManifestResource, context: ResourceContext, {
     '-f',
     path,
   );
-  const deadline = new Deadline(PATIENCE, context.node);
+  const deadline = new Deadline(API_TIMEOUT_SECONDS, context.node);
   for (;;) {
     const [{ status, output, errors }] = await node.ask([run(50, apply)], signal);
-    if (status === 0) return await lookAgain(resource, known, context);
+    if (status === 0) return await observeWithRetry(resource, current, context);
     const evidence = evidenceOf(`${output}\n${errors}`, 30);
-    if (!passing.test(errors) || deadline.passed)
+    if (!transientError.test(errors) || deadline.passed)
       throw new ProblemError(problem('manifest.refused', { path }, { host: node.host, evidence }));
     emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
     await sleep(context.node.pace.pauseMs(1000), undefined, { signal });
   }
 }
 
-/** @throws {ProblemError} `manifest.not-owned`, `manifest.second-default`; `manifest.unchecked` if the cluster does not tell */
-async function refuseConflicts({ path, content }: ManifestResource, { node, emit, signal }: ResourceContext): Promise<void> {
+/** @throws {ProblemError} `manifest.not-owned`, `manifest.second-default`; `manifest.unchecked` if the query fails */
+async function assertNoConflicts({ path, content }: ManifestResource, { node, emit, signal }: ResourceContext): Promise<void> {
   const wanted = objectsIn(content);
-  const deadline = new Deadline(PATIENCE, node);
+  const deadline = new Deadline(API_TIMEOUT_SECONDS, node);
   for (;;) {
     const existing = await askExisting(node, wanted, signal);
     if (!('failed' in existing)) {
-      // another default class of Barque's may lose its mark later in this run; the preflight has compared them all
+      // another class that Barque owns may stop being the default later in this run; the preflight has compared them all
       const classes = existing.classes.filter(
         ({ isOwn, name }) => !isOwn || wanted.some(({ metadata }) => metadata.name === name),
       );
@@ -117,19 +121,27 @@ async function refuseConflicts({ path, content }: ManifestResource, { node, emit
     }
     const { status, errors } = existing.failed;
     const evidence = evidenceOf(errors, 10);
-    if (status === 0 || deadline.passed || !(status === TIMED_OUT || passing.test(errors) || unread.test(errors)))
+    if (
+      status === 0 ||
+      deadline.passed ||
+      !(status === TIMEOUT_EXIT_STATUS || transientError.test(errors) || discoveryError.test(errors))
+    )
       throw new ProblemError(problem('manifest.unchecked', {}, { host: node.host, evidence }));
     emit({ type: 'step-waiting', what: evidence.at(-1) ?? path });
     await sleep(node.pace.pauseMs(1000), undefined, { signal });
   }
 }
 
-/** Observes the objects. On a master that is busy, a request may get no answer right after another was accepted. */
-async function lookAgain(resource: ManifestResource, { contents }: DiffInput, context: ResourceContext): Promise<DiffInput> {
-  const deadline = new Deadline(PATIENCE, context.node);
+/** Observes the objects with retries: a busy master may fail a request right after it accepted another. */
+async function observeWithRetry(
+  resource: ManifestResource,
+  { contents }: DiffInput,
+  context: ResourceContext,
+): Promise<DiffInput> {
+  const deadline = new Deadline(API_TIMEOUT_SECONDS, context.node);
   for (;;) {
-    const known = await look([manifest.wants(resource, context.node.layout)], contents, context);
-    if (known.seen.runs.get(queryKey(question(resource, known.layout).argv))?.status === 0 || deadline.passed) return known;
+    const latest = await look([manifest.wants(resource, context.node.layout)], contents, context);
+    if (latest.seen.runs.get(queryKey(digestQuery(resource, latest.layout).argv))?.status === 0 || deadline.passed) return latest;
     await sleep(context.node.pace.pauseMs(1000), undefined, { signal: context.signal });
   }
 }

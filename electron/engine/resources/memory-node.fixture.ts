@@ -13,7 +13,7 @@ type Entry = { type: 'file'; mode: number; content: Buffer } | { type: 'director
 /** What a supervised command on the memory host will do. */
 export interface Script {
   readonly output: string;
-  /** Undefined: it never ends. */
+  /** Undefined if the command never exits. */
   readonly status: number | undefined;
   readonly effect?: () => void;
 }
@@ -27,7 +27,7 @@ interface Command {
 const hex = (content: Buffer) => createHash('sha256').update(content).digest('hex');
 const typeBits = { file: 0o100000, directory: 0o040000, link: 0o120000 };
 
-/** A host in memory that answers the verbs of the node helper, for tests of what is sent to a host. */
+/** An in-memory host that implements the node helper's verbs, for testing what is sent to a host. */
 export class MemoryNode implements Node {
   layout: HostLayout = barqueLayout;
   readonly host = 'm1';
@@ -39,7 +39,7 @@ export class MemoryNode implements Node {
   readonly images = new Map<string, { digest: string; pinned: boolean }>();
   readonly content = new Set<string>();
   readonly commands = new Map<string, Command>();
-  /** The result of a program that is started by `run`; by default no program exists. */
+  /** The result of a command that the `run` verb starts; by default no binary exists. */
   run: (argv: readonly string[]) => { status: number; output?: string; errors?: string } = () => ({ status: 127 });
   /** What a supervised command will do. */
   script: (argv: readonly string[]) => Script = () => ({ output: '', status: 0 });
@@ -62,11 +62,11 @@ export class MemoryNode implements Node {
     return entry?.type === 'file' ? entry.content.toString() : undefined;
   }
 
-  async ask<const A extends readonly Ask<unknown>[]>(asks: A, signal: AbortSignal): Promise<Results<A>> {
+  async ask<const A extends readonly Ask<unknown>[]>(requests: A, signal: AbortSignal): Promise<Results<A>> {
     signal.throwIfAborted();
-    if (asks.length > 0) this.trips.push(asks.map((ask) => ask.verb));
+    if (requests.length > 0) this.trips.push(requests.map((ask) => ask.verb));
     const answers: Answer[] = [];
-    for (const ask of asks) {
+    for (const ask of requests) {
       const chunks: Buffer[] = [];
       if (ask.payload) for await (const chunk of ask.payload.open()) chunks.push(chunk);
       const payload = Buffer.concat(chunks);
@@ -74,7 +74,7 @@ export class MemoryNode implements Node {
       const { status = 0, output = '', errors = '' } = this.#answer(ask.verb, ask.args, payload);
       answers.push({ status, output: Buffer.from(output), errors: Buffer.from(errors), at: 0 });
     }
-    return asks.map((ask, i) => this.#read(ask, answers[i])) as Results<A>;
+    return requests.map((ask, i) => this.#read(ask, answers[i])) as Results<A>;
   }
 
   close(): void {
@@ -197,8 +197,8 @@ export class MemoryNode implements Node {
 
   #paths(args: readonly string[]): string {
     const found = args.map((path) => this.files.get(path.replace(/\/\.$/, '')));
-    const there = found.filter((entry) => entry !== undefined);
-    const lines = there.flatMap((entry) => {
+    const existing = found.filter((entry) => entry !== undefined);
+    const lines = existing.flatMap((entry) => {
       const mode = (typeBits[entry.type] | ('mode' in entry ? entry.mode : 0o777)).toString(16);
       const size = entry.type === 'file' ? entry.content.length : 0;
       return [

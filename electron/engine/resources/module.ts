@@ -4,6 +4,7 @@ import { differs, type QuickKind } from './kind.ts';
 
 export const module: QuickKind<ModuleResource> = {
   wants: ({ name }) => ({ modules: [name] }),
-  differences: ({ name }, { seen }) => (seen.modules.get(name) === 'missing' ? differs('state', 'missing', 'loaded') : []),
+  differences: ({ name }, { seen: observed }) =>
+    observed.modules.get(name) === 'missing' ? differs('state', 'missing', 'loaded') : [],
   changes: ({ name }) => [modprobe(name)],
 };

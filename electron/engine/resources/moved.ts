@@ -5,7 +5,7 @@ import { stateOf } from './path-state.ts';
 
 export const moved: QuickKind<MovedResource> = {
   wants: ({ from, to }) => ({ paths: [from, to] }),
-  differences: ({ from, to }, known) =>
-    stateOf(known, to).type === 'missing' ? differs('from', stateOf(known, from).type, 'missing') : [],
+  differences: ({ from, to }, current) =>
+    stateOf(current, to).type === 'missing' ? differs('from', stateOf(current, from).type, 'missing') : [],
   changes: ({ from, to }) => [move(from, to)],
 };

@@ -3,12 +3,12 @@ import { problem, ProblemError } from '../../../shared/problems/problem.ts';
 import { VerbFailed, type Ask } from '../node/ask.ts';
 import { nameOf } from '../../../shared/plan/resources/kind-of.ts';
 
-/** A request whose failure is reported with the name of its resource, as `resource.failed`. */
-export const naming = (ask: Ask<void>, resource: Resource, host: string): Ask<void> => ({
-  ...ask,
+/** Wraps a request so that its failure is reported as `resource.failed`, with the resource's name. */
+export const naming = (request: Ask<void>, resource: Resource, host: string): Ask<void> => ({
+  ...request,
   read: (answer) => {
     try {
-      ask.read(answer);
+      request.read(answer);
     } catch (error) {
       if (!(error instanceof VerbFailed)) throw error;
       throw new ProblemError(problem('resource.failed', { resource: nameOf(resource) }, { host, evidence: error.evidence }));

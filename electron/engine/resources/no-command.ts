@@ -4,7 +4,7 @@ import { differs, type QuickKind } from './kind.ts';
 
 export const noCommand: QuickKind<NoCommandResource> = {
   wants: ({ unit }) => ({ commands: [unit] }),
-  differences: ({ unit }, { seen }) =>
-    seen.commands.get(unit)?.state === 'running' ? differs('state', 'running', 'inactive') : [],
+  differences: ({ unit }, { seen: observed }) =>
+    observed.commands.get(unit)?.state === 'running' ? differs('state', 'running', 'inactive') : [],
   changes: ({ unit }) => [stop(unit)],
 };

@@ -7,25 +7,25 @@ import { MemoryNode } from './memory-node.fixture.ts';
 const id = (digit: string) => digit.repeat(64);
 const resource: NoContainersResource = { kind: 'no-containers', but: [{ namespace: 'kube-system' }] };
 
-/** What containerd says of a container. */
-const infoOf = (pod: string, StopSignal: string, grace: string) => {
-  const note = {
+/** The output of `ctr containers info`. */
+const containerInfo = (pod: string, StopSignal: string, grace: string) => {
+  const metadata = {
     Version: 'v1',
     Metadata: { StopSignal, Config: { annotations: { 'io.kubernetes.pod.terminationGracePeriod': grace } } },
   };
   return JSON.stringify({
     Labels: { 'io.kubernetes.pod.name': pod },
-    Extensions: { 'io.cri-containerd.container.metadata': { value: Buffer.from(JSON.stringify(note)).toString('base64') } },
+    Extensions: { 'io.cri-containerd.container.metadata': { value: Buffer.from(JSON.stringify(metadata)).toString('base64') } },
   });
 };
 
-/** A host with a container of the system and two others: one ends by its signal, one only by force. */
-function host() {
+/** Fakes a host with one system container and two others: one exits on its stop signal, the other only on SIGKILL. */
+function fakeHost() {
   const node = new MemoryNode();
   const infos = new Map([
-    [id('a'), infoOf('db-0', 'SIGINT', '60')],
-    [id('b'), infoOf('deaf-0', '', '0')],
-    [id('c'), infoOf('coredns-x', '', '30')],
+    [id('a'), containerInfo('db-0', 'SIGINT', '60')],
+    [id('b'), containerInfo('deaf-0', '', '0')],
+    [id('c'), containerInfo('coredns-x', '', '30')],
   ]);
   const running = new Set(infos.keys());
   const killed: string[] = [];
@@ -50,8 +50,8 @@ function host() {
   return { context, running, killed, events, answers };
 }
 
-test('containers are ended as their pods want it, by force where they do not, and those that are spared go on', async () => {
-  const { context, running, killed, events } = host();
+test('stops containers with their stop signal, kills those that ignore it, and leaves excluded ones running', async () => {
+  const { context, running, killed, events } = fakeHost();
   expect(await reconcile([resource], context)).toBe('changed');
   expect([...running]).toEqual([id('c')]);
   expect(killed).toEqual(['SIGINT a', 'SIGTERM b', 'SIGKILL b']);
@@ -60,8 +60,8 @@ test('containers are ended as their pods want it, by force where they do not, an
   expect(killed).toHaveLength(3);
 });
 
-test('where containerd does not tell what runs, nothing is taken for stopped', async () => {
-  const { context, answers } = host();
+test('fails if containerd cannot list the containers, instead of assuming that they have stopped', async () => {
+  const { context, answers } = fakeHost();
   answers.status = 1;
   await expect(reconcile([resource], context)).rejects.toThrow('resource.not-in-place');
 });

@@ -11,75 +11,75 @@ import { idsQuery, runningOf, startsQuery } from './running-containers.ts';
 import { type ResourceQuery, queryKey, type Probes } from './seen.ts';
 import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 
-/** How long a container may be there after it was ended by force, in ms: one that waits for a lost disk or share never ends. */
-const FORCE = 30_000;
+/** How long to wait for a container after SIGKILL: one that is blocked on a lost disk or share never exits. */
+const KILL_TIMEOUT_MS = 30_000;
 
-const probesOf = ({ but }: NoContainersResource, layout: HostLayout): Probes => ({
-  runs: [...[{}, ...but].map((name) => idsQuery(layout, name)), startsQuery(layout)],
+const probesFor = ({ but: excluded }: NoContainersResource, layout: HostLayout): Probes => ({
+  runs: [...[{}, ...excluded].map((name) => idsQuery(layout, name)), startsQuery(layout)],
 });
 
-/** The ids of what runs and should not; undefined where containerd does not tell. */
-function runningIn({ but }: NoContainersResource, { layout, seen }: DiffInput): string[] | undefined {
-  const answerTo = ({ argv }: ResourceQuery) => seen.runs.get(queryKey(argv));
-  const starts = answerTo(startsQuery(layout));
-  const lists = [{}, ...but].map((name) => answerTo(idsQuery(layout, name)));
-  // `find` ends with 1 where nothing has run since the host started
+/** Lists the ids of the containers that run but should not; undefined if containerd cannot list them. */
+function listUnwanted({ but: excluded }: NoContainersResource, { layout, seen: observed }: DiffInput): string[] | undefined {
+  const resultOf = ({ argv }: ResourceQuery) => observed.runs.get(queryKey(argv));
+  const starts = resultOf(startsQuery(layout));
+  const lists = [{}, ...excluded].map((name) => resultOf(idsQuery(layout, name)));
+  // `find` exits with 1 if no container has run since boot
   if (starts === undefined || starts.status > 1 || lists.some((ids) => ids?.status !== 0)) return undefined;
-  const [all = [], ...spared] = lists.map((ids) => runningOf(ids, starts).map(({ id }) => id));
-  return all.filter((id) => !spared.flat().includes(id));
+  const [all = [], ...excludedIds] = lists.map((ids) => runningOf(ids, starts).map(({ id }) => id));
+  return all.filter((id) => !excludedIds.flat().includes(id));
 }
 
 export const noContainers: SlowKind<NoContainersResource> = {
-  wants: probesOf,
-  differences: (resource, known) => {
-    const running = runningIn(resource, known);
+  wants: probesFor,
+  differences: (resource, current) => {
+    const running = listUnwanted(resource, current);
     if (running?.length === 0) return [];
     return [{ aspect: 'containers', found: running?.length.toString() ?? 'not known', wanted: 'none' }];
   },
   reconcile,
 };
 
-interface Told extends StopPolicy {
+interface StoppingContainer extends StopPolicy {
   readonly id: string;
-  /** Until when it may take by itself, by this machine's clock. */
+  /** When its grace period ends, by the clock of the operator's machine. */
   readonly until: number;
 }
 
-/** Ends them; what is left of them is told by whoever diffs what was seen last. */
+/** Stops the containers. If any remain, the diff of the last observation reports them. */
 async function reconcile(
   resource: NoContainersResource,
   context: ResourceContext,
-  { known }: ReconcileState,
+  { known: current }: ReconcileState,
 ): Promise<DiffInput> {
   const { node, signal, emit } = context;
   const { layout } = node;
-  const kill = (id: string, how: string) => run(10, ctr(layout, 'tasks', 'kill', '--signal', how, id));
-  const told = new Map<string, Told>();
-  let waits = '';
-  for (let now = known; ; now = await look([probesOf(resource, layout)], known.contents, context)) {
-    const running = runningIn(resource, now) ?? [];
-    const untold = running.filter((id) => !told.has(id));
+  const kill = (id: string, signalName: string) => run(10, ctr(layout, 'tasks', 'kill', '--signal', signalName, id));
+  const stopping = new Map<string, StoppingContainer>();
+  let lastReported = '';
+  for (let latest = current; ; latest = await look([probesFor(resource, layout)], current.contents, context)) {
+    const running = listUnwanted(resource, latest) ?? [];
+    const unsignalled = running.filter((id) => !stopping.has(id));
     const infos = await node.ask(
-      untold.map((id) => run(10, ctr(layout, 'containers', 'info', id))),
+      unsignalled.map((id) => run(10, ctr(layout, 'containers', 'info', id))),
       signal,
     );
-    const at = performance.now();
-    untold.forEach((id, i) => {
-      const ending = stopPolicyOf(id, infos[i]?.output ?? '');
-      told.set(id, { id, ...ending, until: at + ending.seconds * 1000 });
+    const now = performance.now();
+    unsignalled.forEach((id, i) => {
+      const policy = stopPolicyOf(id, infos[i]?.output ?? '');
+      stopping.set(id, { id, ...policy, until: now + policy.seconds * 1000 });
     });
-    const left = running.flatMap((id) => told.get(id) ?? []);
-    if (left.every(({ until }) => at > until + FORCE)) return now;
+    const remaining = running.flatMap((id) => stopping.get(id) ?? []);
+    if (remaining.every(({ until }) => now > until + KILL_TIMEOUT_MS)) return latest;
     await node.ask(
-      left.flatMap(({ id, until, signal: own }) => {
-        if (at > until) return [kill(id, 'SIGKILL')];
-        return untold.includes(id) ? [kill(id, own)] : [];
+      remaining.flatMap(({ id, until, signal: stopSignal }) => {
+        if (now > until) return [kill(id, 'SIGKILL')];
+        return unsignalled.includes(id) ? [kill(id, stopSignal)] : [];
       }),
       signal,
     );
-    const what = waitingFor(left.map(({ name }) => unmet('still-runs', name)));
-    if (what !== waits) emit({ type: 'step-waiting', what });
-    waits = what;
+    const what = waitingFor(remaining.map(({ name }) => unmet('still-runs', name)));
+    if (what !== lastReported) emit({ type: 'step-waiting', what });
+    lastReported = what;
     await sleep(500, undefined, { signal });
   }
 }

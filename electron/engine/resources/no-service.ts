@@ -6,9 +6,9 @@ import { stateOf } from './path-state.ts';
 
 export const noService: QuickKind<NoServiceResource> = {
   wants: ({ unit }) => ({ units: [unit], paths: [unitPath(unit)] }),
-  differences: ({ unit }, known) => {
-    const active = known.seen.units.get(unit)?.active ?? 'inactive';
-    return [...differs('state', active, 'inactive'), ...differs('unit', stateOf(known, unitPath(unit)).type, 'missing')];
+  differences: ({ unit }, current) => {
+    const active = current.seen.units.get(unit)?.active ?? 'inactive';
+    return [...differs('state', active, 'inactive'), ...differs('unit', stateOf(current, unitPath(unit)).type, 'missing')];
   },
   changes: ({ unit }) => [removeService(unit)],
 };

@@ -6,6 +6,6 @@ import { look } from './observe-batch.ts';
 
 /** Observes any number of a host's resources in one round trip, and compares each. Changes nothing. @throws as `Node.ask` */
 export async function observeAll(resources: readonly Resource[], context: ResourceContext): Promise<ResourceDiff[]> {
-  const known = await look(probesOf(resources, context.node.layout), await renderAll(resources, context), context);
-  return diffResources(resources, known);
+  const current = await look(probesOf(resources, context.node.layout), await renderAll(resources, context), context);
+  return diffResources(resources, current);
 }

@@ -9,10 +9,10 @@ import { BLOCK, padding, tarHeader, tarSize, tarStream, type TarEntry } from '..
 type Image = ImagesResource['images'][number];
 
 const manifestType = z.object({ mediaType: z.string().default('application/vnd.oci.image.manifest.v1+json') });
-/** An image manifest is a few kilobytes; the OCI distribution specification asks registries for 4 MiB. */
-const LARGEST_MANIFEST = 4 * 1024 * 1024;
+/** An image manifest is a few kilobytes; the OCI distribution specification requires registries to accept 4 MiB. */
+const MAX_MANIFEST_BYTES = 4 * 1024 * 1024;
 
-const fixed = (name: string, text: string): TarEntry => {
+const textEntry = (name: string, text: string): TarEntry => {
   const content = Buffer.from(text);
   return {
     name,
@@ -34,7 +34,7 @@ export async function ociArchive(
   omit: ReadonlySet<string>,
   progress: Payload['progress'],
 ): Promise<Payload> {
-  const entries = await entriesOf(images, blobs, omit);
+  const entries = await buildEntries(images, blobs, omit);
   return { size: tarSize(entries), open: () => tarStream(entries), progress };
 }
 
@@ -48,7 +48,7 @@ export async function storedArchive(images: readonly Image[], blobs: Blobs, omit
     if (typeof last === 'number') pieces.splice(-1, 1, last + bytes.length);
     else pieces.push(bytes.length);
   };
-  for (const entry of await entriesOf(images, blobs, omit)) {
+  for (const entry of await buildEntries(images, blobs, omit)) {
     send(tarHeader(entry.name, entry.size));
     if (entry.digest !== undefined) pieces.push(entry.digest);
     else for await (const chunk of entry.open()) send(chunk);
@@ -70,7 +70,7 @@ export const blobsOf = ({ digest, blobs }: Image): string[] => [digest, ...blobs
 
 type Entry = TarEntry & { readonly digest?: string };
 
-async function entriesOf(images: readonly Image[], blobs: Blobs, omit: ReadonlySet<string>): Promise<Entry[]> {
+async function buildEntries(images: readonly Image[], blobs: Blobs, omit: ReadonlySet<string>): Promise<Entry[]> {
   const manifests = await Promise.all(images.map((image) => descriptor(image, blobs)));
   const digests = new Set(images.flatMap(blobsOf));
   const blobEntry = (digest: string): Entry => ({
@@ -80,15 +80,18 @@ async function entriesOf(images: readonly Image[], blobs: Blobs, omit: ReadonlyS
     open: () => blobs.open(digest),
   });
   return [
-    fixed('oci-layout', JSON.stringify({ imageLayoutVersion: '1.0.0' })),
-    fixed('index.json', JSON.stringify({ schemaVersion: 2, mediaType: 'application/vnd.oci.image.index.v1+json', manifests })),
+    textEntry('oci-layout', JSON.stringify({ imageLayoutVersion: '1.0.0' })),
+    textEntry(
+      'index.json',
+      JSON.stringify({ schemaVersion: 2, mediaType: 'application/vnd.oci.image.index.v1+json', manifests }),
+    ),
     ...[...digests].filter((digest) => !omit.has(digest)).map(blobEntry),
   ];
 }
 
 async function descriptor({ name, digest }: Image, blobs: Blobs): Promise<object> {
   const size = blobs.size(digest);
-  if (size > LARGEST_MANIFEST) throw new RangeError(`the manifest of ${name} has ${size} bytes`);
+  if (size > MAX_MANIFEST_BYTES) throw new RangeError(`the manifest of ${name} has ${size} bytes`);
   const { mediaType } = manifestType.parse(JSON.parse((await buffer(blobs.open(digest))).toString('utf8')));
   return { mediaType, digest, size, annotations: { 'io.containerd.image.name': name } };
 }

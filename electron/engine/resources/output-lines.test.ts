@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
-import { OutputLines } from './output-lines.ts';
+import { boundedOutput, OutputLines } from './output-lines.ts';
+import type { ResourceEvent } from './context.ts';
 
 const linesOf = (...chunks: Buffer[]) => {
   const lines: string[] = [];
@@ -23,4 +24,15 @@ it('keeps the last thirty lines, and before them the lines that explain the fail
   const numbers = Array.from({ length: 50 }, (_, i) => `${i}\n`).join('');
   const { evidence } = linesOf(Buffer.from(`write /x: no space left on device\n${numbers}`));
   expect(evidence).toEqual(['write /x: no space left on device', ...Array.from({ length: 30 }, (_, i) => String(i + 20))]);
+});
+
+it("truncates a step's output after 5000 lines with a notice, and passes other events on", () => {
+  const events: ResourceEvent[] = [];
+  const emit = boundedOutput((event) => events.push(event));
+  for (let i = 0; i < 20_000; i++) emit({ type: 'step-output', line: 'y' });
+  emit({ type: 'resource-changed', what: 'file' });
+  const lines = events.flatMap((event) => (event.type === 'step-output' ? [event.line] : []));
+  expect(lines.length).toBe(5001);
+  expect(lines.at(-1)).toMatch(/more than 5000 lines/);
+  expect(events.at(-1)).toEqual({ type: 'resource-changed', what: 'file' });
 });

@@ -32,9 +32,9 @@ beforeEach(() => {
   commands = [];
   const states = (names: readonly string[]) => names.map((name) => `${name} ${host.get(name) ?? 'not-installed'}\n`).join('');
   const all = (names: readonly string[]) => names.every((name) => host.get(name) === 'installed');
-  node.run = ([program = '', ...args]) => {
+  node.run = ([binary = '', ...args]) => {
     const names = args.filter((word) => /^[a-z]+$/.test(word) && word !== 'sh');
-    if (program === 'sh' || (program === 'rpm' && args.length === 1 + names.length)) return { status: all(names) ? 0 : 1 };
+    if (binary === 'sh' || (binary === 'rpm' && args.length === 1 + names.length)) return { status: all(names) ? 0 : 1 };
     const listing = args.some((word) => /version/i.test(word));
     return { status: all(names) ? 0 : 1, output: listing ? states([...host.keys()]) : states(names) };
   };
@@ -45,7 +45,7 @@ beforeEach(() => {
   };
   context = {
     node,
-    resolve: () => Promise.reject(new Error('no late values')),
+    resolve: () => Promise.reject(new Error('no deferred values')),
     blobs: {
       open: async function* (digest) {
         const name = ['lib', 'app'].find((one) => digestOf(one) === digest) ?? '';
@@ -61,17 +61,17 @@ beforeEach(() => {
   };
 });
 
-const stands = async (resource: PackagesResource) => (await observeAll([resource], context))[0]?.state;
+const observeState = async (resource: PackagesResource) => (await observeAll([resource], context))[0]?.state;
 
 describe('OS packages', () => {
   it.each([
     ['deb' as const, ['env', 'DEBIAN_FRONTEND=noninteractive', 'dpkg', '--force-confold', '--install']],
     ['rpm' as const, ['rpm', '--install', '--nosignature']],
-  ])('in %s format are installed together, dependencies first', async (format, begin) => {
-    expect(await stands(wanted(format))).toBe('unsatisfied');
+  ])('in %s format are installed together, dependencies first', async (format, installCommand) => {
+    expect(await observeState(wanted(format))).toBe('unsatisfied');
     expect(await reconcile([wanted(format)], context)).toBe('changed');
-    expect(commands).toEqual([[...begin, inStore('lib'), inStore('app')]]);
-    expect(await stands(wanted(format))).toBe('satisfied');
+    expect(commands).toEqual([[...installCommand, inStore('lib'), inStore('app')]]);
+    expect(await observeState(wanted(format))).toBe('satisfied');
     expect(await reconcile([wanted(format)], context)).toBe('satisfied');
     expect(commands.length).toBe(1);
   });
@@ -85,7 +85,7 @@ describe('OS packages', () => {
 
   it('that were unpacked but not configured are installed again', async () => {
     host.set('app', 'half-configured');
-    expect(await stands(wanted('deb'))).toBe('unsatisfied');
+    expect(await observeState(wanted('deb'))).toBe('unsatisfied');
     await reconcile([wanted('deb')], context);
     expect(host.get('app')).toBe('installed');
   });

@@ -4,7 +4,7 @@ import { differs, octal, type DiffInput } from './kind.ts';
 
 const missing: PathState = { type: 'missing' };
 /** What was observed at a path. */
-export const stateOf = ({ seen }: DiffInput, path: string): PathState => seen.paths.get(path) ?? missing;
+export const stateOf = ({ seen: observed }: DiffInput, path: string): PathState => observed.paths.get(path) ?? missing;
 
 const root = { uid: 0, gid: 0 };
 /** Compares what all of Barque's files and directories have in common: the type, the mode, and root as the owner. */

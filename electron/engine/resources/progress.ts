@@ -1,14 +1,14 @@
 import type { ResourceContext } from './context.ts';
 
 /** The maximum number of events per second. */
-const PER_SECOND = 4;
+const EVENTS_PER_SECOND = 4;
 
 /** Adds up the bytes of several transfers in one step, and reports them a few times per second. */
 export class Progress {
   readonly #emit: ResourceContext['emit'];
   #total = 0;
   #sent = 0;
-  #told = -Infinity;
+  #lastEventAt = -Infinity;
 
   constructor(emit: ResourceContext['emit']) {
     this.#emit = emit;
@@ -22,8 +22,8 @@ export class Progress {
       this.#sent += sent - before;
       before = sent;
       const now = performance.now();
-      if (this.#sent < this.#total && now - this.#told < 1000 / PER_SECOND) return;
-      this.#told = now;
+      if (this.#sent < this.#total && now - this.#lastEventAt < 1000 / EVENTS_PER_SECOND) return;
+      this.#lastEventAt = now;
       this.#emit({ type: 'step-progress', sent: this.#sent, total: this.#total });
     };
   }

@@ -13,8 +13,8 @@ const shutdownSeconds = 300;
 
 export const rebooted: SlowKind<RebootedResource> = {
   wants: ({ requested, pending }) => ({ paths: [requested, pending] }),
-  differences: ({ requested, pending }, known) => {
-    const isDone = stateOf(known, requested).type !== 'missing' && stateOf(known, pending).type === 'missing';
+  differences: ({ requested, pending }, current) => {
+    const isDone = stateOf(current, requested).type !== 'missing' && stateOf(current, pending).type === 'missing';
     return differs('rebooted', isDone ? 'yes' : 'no', 'yes');
   },
   reconcile,
@@ -26,7 +26,7 @@ export const rebooted: SlowKind<RebootedResource> = {
  */
 async function reconcile({ requested, pending }: RebootedResource, { node, signal }: ResourceContext): Promise<undefined> {
   const { host } = node;
-  // in this order: `requested` alone would mean that it is done
+  // in this order: `requested` alone would mean that the reboot is done
   for (const path of [pending, requested]) await node.ask([put(path, 0o600, Buffer.alloc(0), 'own')], signal);
   const deadline = new Deadline(shutdownSeconds, node);
   let errors: string;
@@ -37,7 +37,7 @@ async function reconcile({ requested, pending }: RebootedResource, { node, signa
     while (!deadline.passed) {
       await sleep(node.pace.pauseMs(1000), undefined, { signal });
       const [[state]] = await node.ask([paths([pending])], signal);
-      // it has booted between two looks
+      // the host has rebooted between two polls
       if (state?.type === 'missing') return undefined;
     }
   } catch (error) {

@@ -11,19 +11,19 @@ import { type Reconciling, reconciling, codeOf, sha256 } from './reconciling.fix
 let node: Reconciling['node'];
 let context: Reconciling['context'];
 let events: Reconciling['events'];
-let proven: Reconciling['proven'];
+let healthChecksRun: Reconciling['proven'];
 let blob: Reconciling['blob'];
 let states: Reconciling['states'];
 beforeEach(() => {
-  ({ node, context, events, proven, blob, states } = reconciling());
+  ({ node, context, events, proven: healthChecksRun, blob, states } = reconciling());
 });
 
-const named = (type: ResourceEvent['type']) =>
+const eventSubjects = (type: ResourceEvent['type']) =>
   events.flatMap((event) => (event.type === type && 'what' in event ? [event.what] : []));
 
-describe('a host', () => {
+describe('reconciling a host', () => {
   const unit = '/etc/systemd/system/x.service';
-  const everything = (program: { digest: string; installed: string; size: number }): Resource[] => [
+  const allResources = (binary: { digest: string; installed: string; size: number }): Resource[] => [
     { kind: 'directory', path: '/etc/etcd/pki', mode: 0o755 },
     { kind: 'file', path: '/etc/x.conf', mode: 0o600, content: ['key: ', secret('k')] },
     { kind: 'block', path: '/etc/hosts', block: 'barque', lines: ['10.0.0.1 m1'] },
@@ -33,12 +33,12 @@ describe('a host', () => {
     { kind: 'sysctl', key: 'net.ipv4.ip_forward', value: '1' },
     { kind: 'absent', path: '/etc/old' },
     { kind: 'link', path: '/usr/local/bin/kubectl', to: '/opt/barque/bin/kubectl', unlessPresent: true },
-    { kind: 'binary', path: '/opt/barque/bin/kubectl', blob: { ...program, compression: 'gzip' }, installed: program.installed },
-    { kind: 'binary', path: '/opt/barque/bin/kubeadm', blob: { ...program, compression: 'gzip' }, installed: program.installed },
+    { kind: 'binary', path: '/opt/barque/bin/kubectl', blob: { ...binary, compression: 'gzip' }, installed: binary.installed },
+    { kind: 'binary', path: '/opt/barque/bin/kubeadm', blob: { ...binary, compression: 'gzip' }, installed: binary.installed },
     { kind: 'file', path: unit, mode: 0o644, content: '[Service]\n' },
     { kind: 'service', unit: 'x.service', started: true, watch: [unit, '/etc/x.conf'] },
   ];
-  const program = () => {
+  const binary = () => {
     const zipped = gzipSync('the program');
     return { digest: blob(zipped), size: zipped.length, installed: sha256('the program') };
   };
@@ -51,8 +51,8 @@ describe('a host', () => {
     node.sysctls.set('net/ipv4/ip_forward', '0').set('kernel/hostname', 'old');
   });
 
-  it('is changed once, and needs one round trip afterwards to show that nothing differs', async () => {
-    const resources = everything(program());
+  it('changes it once, and afterwards needs one round trip to find no differences', async () => {
+    const resources = allResources(binary());
     expect(await states(resources)).toEqual(resources.map(() => 'unsatisfied'));
     expect(await reconcile(resources, context)).toBe('changed');
     node.trips.length = 0;
@@ -64,7 +64,7 @@ describe('a host', () => {
     expect(node.text('/opt/barque/bin/kubeadm')).toBe('the program');
   });
 
-  it('gets masks for the units that would turn swap on again, and systemd reads them', async () => {
+  it('masks the units that would turn swap on again, and reloads systemd', async () => {
     const unit = 'dev-zram0.swap';
     const path = `/etc/systemd/system/${unit}`;
     const load = () => (node.files.get(path)?.type === 'link' ? 'masked' : 'loaded');
@@ -78,8 +78,8 @@ describe('a host', () => {
     expect(node.trips.flat()).toContain('swapoff');
   });
 
-  it('is sent each content once, and shares a round trip between neighbours, which also observes them', async () => {
-    const resources = everything(program());
+  it('uploads each blob once, and applies and observes adjacent quick resources in one round trip', async () => {
+    const resources = allResources(binary());
     await reconcile(resources, context);
     // observe everything; send content; quick resources; observe the service; start it
     expect(node.trips).toHaveLength(5);
@@ -88,40 +88,40 @@ describe('a host', () => {
   });
 
   it('reports when each resource is being changed and when it is satisfied', async () => {
-    const resources = everything(program());
+    const resources = allResources(binary());
     await reconcile(resources, context);
-    expect(named('resource-changing')).toEqual(named('resource-changed'));
-    expect(named('resource-changed')).toContain('file /etc/x.conf');
+    expect(eventSubjects('resource-changing')).toEqual(eventSubjects('resource-changed'));
+    expect(eventSubjects('resource-changed')).toContain('file /etc/x.conf');
     expect(events.find((e) => e.type === 'step-progress')).toMatchObject({ sent: gzipSync('the program').length });
   });
 
   it('changes only what differs', async () => {
-    const resources = everything(program());
+    const resources = allResources(binary());
     await reconcile(resources, context);
     node.sysctls.set('net/ipv4/ip_forward', '0');
     events.length = 0;
     expect(await reconcile(resources, context)).toBe('changed');
-    expect(named('resource-changed')).toEqual(['sysctl net.ipv4.ip_forward']);
+    expect(eventSubjects('resource-changed')).toEqual(['sysctl net.ipv4.ip_forward']);
   });
 
   it('restarts a service after a change of a watched file, unless it already runs with that content', async () => {
-    const resources = everything(program());
+    const resources = allResources(binary());
     await reconcile(resources, context);
     node.put(unit, 'changed by somebody');
     const wrong = (await observeAll(resources, context)).filter((j) => j.state === 'unsatisfied');
     expect(wrong.map((j) => j.resource.kind)).toEqual(['file', 'service']);
     events.length = 0;
     await reconcile(resources, context);
-    expect(named('resource-changed')).toEqual([`file ${unit}`]);
+    expect(eventSubjects('resource-changed')).toEqual([`file ${unit}`]);
     await reconcile(
       resources.map((r) => (r.kind === 'file' && r.path === unit ? { ...r, content: '[Service]\nNice=1\n' } : r)),
       context,
     );
-    expect(named('resource-changed')).toEqual([`file ${unit}`, `file ${unit}`, 'service x.service']);
+    expect(eventSubjects('resource-changed')).toEqual([`file ${unit}`, `file ${unit}`, 'service x.service']);
   });
 
   it('stops and removes a service that is no longer wanted', async () => {
-    await reconcile(everything(program()), context);
+    await reconcile(allResources(binary()), context);
     const unwanted: Resource[] = [{ kind: 'no-service', unit: 'x.service' }];
     expect(await states(unwanted)).toEqual(['unsatisfied']);
     expect(await reconcile(unwanted, context)).toBe('changed');
@@ -131,7 +131,7 @@ describe('a host', () => {
 
   it("names the resource that the host refuses, with the host's output", async () => {
     node.failing.set('sysctl', 'Read-only file system');
-    expect(await codeOf(reconcile(everything(program()), context))).toMatchObject({
+    expect(await codeOf(reconcile(allResources(binary()), context))).toMatchObject({
       code: 'resource.failed',
       host: 'm1',
       params: { resource: 'sysctl net.ipv4.ip_forward' },
@@ -141,25 +141,25 @@ describe('a host', () => {
 
   it('verifies that a change was made', async () => {
     node.ignoring.add('sysctl');
-    expect(await codeOf(reconcile(everything(program()), context))).toMatchObject({
+    expect(await codeOf(reconcile(allResources(binary()), context))).toMatchObject({
       code: 'resource.not-in-place',
       params: { resource: 'sysctl net.ipv4.ip_forward', aspect: 'value', found: '0', wanted: '1' },
     });
   });
 
-  it('runs a test each time, and does not count it as a change', async () => {
+  it('runs a health check each time, and does not count it as a change', async () => {
     const healthCheck: Resource = {
       kind: 'proof',
       proof: { name: 'system-pods-ready', namespaces: ['kube-system'] },
       timeoutSeconds: 1,
     };
     expect(await reconcile([healthCheck], context)).toBe('satisfied');
-    expect(proven).toEqual(['system-pods-ready']);
+    expect(healthChecksRun).toEqual(['system-pods-ready']);
   });
 
   it('never shows a secret in a difference', async () => {
     node.put('/etc/x.conf', 'key: value of an older k', 0o600);
-    const resourceDiffs = await observeAll(everything(program()), context);
+    const resourceDiffs = await observeAll(allResources(binary()), context);
     const diffs = await Promise.all(resourceDiffs.map(async ({ resource }) => kindOf(resource).diff?.(resource, context)));
     expect(diffs[1]).toBe('(secret content differs)');
     expect(JSON.stringify([resourceDiffs, diffs])).not.toContain('value of');

@@ -14,37 +14,39 @@ import { naming } from './naming.ts';
 import { Progress } from './progress.ts';
 
 /**
- * Applies the resources of a step in their order: those that differ are changed, and then observed again. Neighbours that need
- * only a few requests share a round trip.
+ * Applies a step's resources in order: those that differ are changed and then observed again. Adjacent quick resources share a
+ * round trip.
  * @throws {ProblemError} `resource.*`, `service.*`, `command.*`, `manifest.*`, `node.*`, `ssh.*`, `root.*`, `bundle.*`, `proof.*`
  */
 export async function reconcile(resources: readonly Resource[], context: ResourceContext): Promise<'satisfied' | 'changed'> {
   const contents = await renderAll(resources, context);
   const progress = new Progress(context.emit);
-  const known = await look(probesOf(resources, context.node.layout), contents, context);
-  const unsatisfied = new Set(diffResources(resources, known).flatMap((j) => (j.state === 'unsatisfied' ? [j.resource] : [])));
+  const current = await look(probesOf(resources, context.node.layout), contents, context);
+  const unsatisfied = new Set(
+    diffResources(resources, current).flatMap((diff) => (diff.state === 'unsatisfied' ? [diff.resource] : [])),
+  );
   let changed = false;
-  let waited = false;
-  for (const group of neighbours(resources.filter((resource) => unsatisfied.has(resource) || followsOthers(resource)))) {
+  let ranHealthCheck = false;
+  for (const group of groupResources(resources.filter((resource) => unsatisfied.has(resource) || dependsOnEarlier(resource)))) {
     const [first] = group;
     const kind = kindOf(first);
     if ('changes' in kind) {
-      await changing(group, context, () => reconcileQuick(group, known, context, progress));
+      await changeAndVerify(group, context, () => reconcileQuick(group, current, context, progress));
       changed = true;
       continue;
     }
-    const lookAgain = () => look(probesOf([first], context.node.layout), contents, context);
-    // earlier resources may have changed what this one depends on, or this one itself; a test may have waited for minutes
-    const now = changed || waited ? await lookAgain() : known;
-    waited ||= 'prove' in kind;
+    const observeAgain = () => look(probesOf([first], context.node.layout), contents, context);
+    // earlier resources may have changed this one or what it depends on, and a health check may have taken minutes
+    const latest = changed || ranHealthCheck ? await observeAgain() : current;
+    ranHealthCheck ||= 'prove' in kind;
     if ('prove' in kind) {
       await kind.prove(first, context);
       changed ||= kind.disturbs === true;
-    } else if (diffResource(first, now).state === 'unsatisfied') {
-      await changing(
+    } else if (diffResource(first, latest).state === 'unsatisfied') {
+      await changeAndVerify(
         [first],
         context,
-        async () => (await kind.reconcile(first, context, { known: now, progress })) ?? lookAgain(),
+        async () => (await kind.reconcile(first, context, { known: latest, progress })) ?? observeAgain(),
       );
       changed = true;
     }
@@ -52,7 +54,7 @@ export async function reconcile(resources: readonly Resource[], context: Resourc
   return changed ? 'changed' : 'satisfied';
 }
 
-function followsOthers(resource: Resource): boolean {
+function dependsOnEarlier(resource: Resource): boolean {
   const kind = kindOf(resource);
   return 'reconcile' in kind && kind.followsOthers?.(resource) === true;
 }
@@ -60,7 +62,7 @@ function followsOthers(resource: Resource): boolean {
 type Group = [Resource, ...Resource[]];
 
 /** Groups quick resources that follow each other; each slow one is its own group. */
-function neighbours(resources: readonly Resource[]): Group[] {
+function groupResources(resources: readonly Resource[]): Group[] {
   const isQuick = (resource: Resource) => 'changes' in kindOf(resource);
   const groups: Group[] = [];
   for (const resource of resources) {
@@ -72,17 +74,17 @@ function neighbours(resources: readonly Resource[]): Group[] {
 }
 
 /** Changes resources and verifies that they are satisfied afterwards. `change` returns what was observed. */
-async function changing(
+async function changeAndVerify(
   resources: readonly Resource[],
   context: ResourceContext,
   change: () => Promise<DiffInput>,
 ): Promise<void> {
   for (const resource of resources) context.emit({ type: 'resource-changing', what: nameOf(resource) });
-  const known = await change().catch((error: unknown) => {
-    throw onFullDisk(error, resources);
+  const current = await change().catch((error: unknown) => {
+    throw mapDiskFullError(error, resources);
   });
   for (const resource of resources) {
-    const [difference] = diffResource(resource, known).detail;
+    const [difference] = diffResource(resource, current).detail;
     if (difference) {
       const params = { resource: nameOf(resource), ...difference };
       throw new ProblemError(problem('resource.not-in-place', params, { host: context.node.host }));
@@ -91,31 +93,32 @@ async function changing(
   }
 }
 
-/** If the host's output says that a disk is full, reports that instead of the program's exit status. */
-function onFullDisk(error: unknown, resources: readonly Resource[]): unknown {
+/** If the host's output says that a disk is full, reports that instead of the command's exit status. */
+function mapDiskFullError(error: unknown, resources: readonly Resource[]): unknown {
   if (!(error instanceof ProblemError)) return error;
   const [{ params, host, evidence = [] }] = error.problems;
   if (!evidence.some((line) => diskFull.line.test(line))) return error;
-  const named = typeof params['resource'] === 'string' ? params['resource'] : resources.map(nameOf).join(', ').slice(0, 200);
-  return new ProblemError(problem('resource.disk-full', { resource: named }, { host, evidence }));
+  const resourceName =
+    typeof params['resource'] === 'string' ? params['resource'] : resources.map(nameOf).join(', ').slice(0, 200);
+  return new ProblemError(problem('resource.disk-full', { resource: resourceName }, { host, evidence }));
 }
 
 async function reconcileQuick(
   resources: readonly Resource[],
-  known: DiffInput,
+  current: DiffInput,
   context: ResourceContext,
   progress: Progress,
 ): Promise<DiffInput> {
   const { host } = context.node;
-  const sendings = new Map<string, () => Promise<Ask<void>>>();
-  const asks: Ask<void>[] = [];
+  const uploads = new Map<string, () => Promise<Ask<void>>>();
+  const requests: Ask<void>[] = [];
   for (const resource of resources) {
     const kind = kindOf(resource);
     if (!('changes' in kind)) continue;
-    const sending = kind.sends?.(resource, known);
-    if (sending) sendings.set(sending.content, async () => naming(await sending.ask(context, progress), resource, host));
-    asks.push(...kind.changes(resource, known).map((ask) => naming(ask, resource, host)));
+    const upload = kind.sends?.(resource, current);
+    if (upload) uploads.set(upload.content, async () => naming(await upload.ask(context, progress), resource, host));
+    requests.push(...kind.changes(resource, current).map((request) => naming(request, resource, host)));
   }
-  await askInLanes(context.node, await Promise.all([...sendings.values()].map((ask) => ask())), context.signal);
-  return look(probesOf(resources, context.node.layout), known.contents, context, asks);
+  await askInLanes(context.node, await Promise.all([...uploads.values()].map((request) => request())), context.signal);
+  return look(probesOf(resources, context.node.layout), current.contents, context, requests);
 }

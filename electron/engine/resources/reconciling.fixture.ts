@@ -13,7 +13,7 @@ export interface Reconciling {
   readonly node: MemoryNode;
   readonly context: ResourceContext;
   readonly events: ResourceEvent[];
-  /** The names of the tests that were requested. */
+  /** The names of the health checks that were run. */
   readonly proven: string[];
   /** Adds a blob to the bundle and returns its digest. */
   readonly blob: (content: Buffer | string) => string;
@@ -24,7 +24,7 @@ export interface Reconciling {
 export function reconciling(): Reconciling {
   const node = new MemoryNode();
   const events: ResourceEvent[] = [];
-  const proven: string[] = [];
+  const healthChecksRun: string[] = [];
   const blobs = new Map<string, Buffer>();
   const context: ResourceContext = {
     node,
@@ -38,7 +38,7 @@ export function reconciling(): Reconciling {
     cluster: 'cluster-1',
     emit: (event) => events.push(event),
     prove: ({ proof }) => {
-      proven.push(proof.name);
+      healthChecksRun.push(proof.name);
       return Promise.resolve();
     },
     signal: new AbortController().signal,
@@ -47,11 +47,11 @@ export function reconciling(): Reconciling {
     blobs.set(sha256(content), Buffer.from(content));
     return sha256(content);
   };
-  const states = async (resources: readonly Resource[]) => (await observeAll(resources, context)).map((j) => j.state);
-  return { node, context, events, proven, blob, states };
+  const states = async (resources: readonly Resource[]) => (await observeAll(resources, context)).map((diff) => diff.state);
+  return { node, context, events, proven: healthChecksRun, blob, states };
 }
 
-/** The first problem of a rejected promise; `none` if it is fulfilled. Other errors are thrown. */
+/** The first problem of a rejected promise, or any other error as it is; `none` if the promise is fulfilled. */
 export const codeOf = (promise: Promise<unknown>) =>
   promise.then(
     () => 'none',

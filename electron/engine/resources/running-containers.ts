@@ -4,13 +4,13 @@ import { type HostLayout, ctr, containerBundles } from '../../../shared/model/ho
 import type { CommandResult } from '../node/verbs.ts';
 import type { ResourceQuery } from './seen.ts';
 
-// containerd on the host is asked what is running, because it also answers when no API server does, or when our credentials are
-// refused.
+// Running containers are queried from containerd on the host, because it responds even if no API server does, or if our
+// credentials are refused.
 
-/** A container by the labels that the kubelet gives it; without any, all of Kubernetes. */
+/** Selects containers by the labels that the kubelet gives them; an empty selector matches all Kubernetes containers. */
 export interface ContainerName {
   readonly namespace?: string;
-  /** The pod's name; any of its namespace where it is not given. */
+  /** The pod's name; all pods of the namespace if it is absent. */
   readonly pod?: string;
   /** The container's name; all containers if it is absent. */
   readonly container?: string;
@@ -22,7 +22,7 @@ export interface Running {
   readonly started: number;
 }
 
-/** Prints the ids of the containers with a name, including those that have ended. */
+/** Prints the ids of the matching containers, including those that have exited. */
 export const idsQuery = (layout: HostLayout, { namespace, pod, container }: ContainerName): ResourceQuery => ({
   seconds: 15,
   argv: ctr(
@@ -41,7 +41,7 @@ export const idsQuery = (layout: HostLayout, { namespace, pod, container }: Cont
   ),
 });
 
-/** Where the host sees the files of a running container. */
+/** The host path of a running container's root file system. */
 export const rootOf = (layout: HostLayout, { id }: Running): string => `${containerBundles(layout)}/${id}/rootfs`;
 /** Prints when each running container started: the file with its process id is written then. */
 export const startsQuery = (layout: HostLayout): ResourceQuery => ({
@@ -55,24 +55,24 @@ export const tasksQuery = (layout: HostLayout): ResourceQuery => ({
   argv: ['find', containerBundles(layout), '-mindepth', '1', '-maxdepth', '1'],
 });
 
-const start = /^(\d{1,12}(?:\.\d{1,12})?) \S*\/([0-9a-f]{64})$/;
+const startLinePattern = /^(\d{1,12}(?:\.\d{1,12})?) \S*\/([0-9a-f]{64})$/;
 
-/** The running ones among the listed containers, the latest first. Other lines are ignored. */
+/** Returns the listed containers that are running, newest first. Other lines are ignored. */
 export function runningOf(ids: CommandResult | undefined, starts: CommandResult | undefined): Running[] {
   if (ids?.status !== 0 || starts === undefined) return [];
   const listed = new Set(ids.output.split('\n'));
   return starts.output
     .split('\n')
     .flatMap((line) => {
-      const [, started, id] = start.exec(line) ?? [];
+      const [, started, id] = startLinePattern.exec(line) ?? [];
       return started !== undefined && id !== undefined && listed.has(id) ? [{ id, started: Number(started) }] : [];
     })
     .sort((a, b) => b.started - a.started);
 }
 
 /**
- * The flags that the control plane's containers were started with, from the specification that containerd keeps of each: a line with
- * the container's directory and its arguments as JSON.
+ * Prints the flags that the control plane's containers were started with, from their OCI runtime specs: one line each, with the
+ * container's directory and its arguments as JSON.
  */
 export const flagsQuery = (layout: HostLayout): ResourceQuery => ({
   seconds: 15,
@@ -82,14 +82,14 @@ export const flagsQuery = (layout: HostLayout): ResourceQuery => ({
   ],
 });
 
-const specification = /^\S*\/([0-9a-f]{64})\/config\.json:"args":(\[.*\]),"env":\[$/;
-const flags = z.array(z.string());
+const specLinePattern = /^\S*\/([0-9a-f]{64})\/config\.json:"args":(\[.*\]),"env":\[$/;
+const flagsSchema = z.array(z.string());
 
-/** The flags of a container, without its program; undefined if they are not known. */
-export function flagsIn(answer: CommandResult | undefined, id: string): readonly string[] | undefined {
-  for (const line of answer?.output.split('\n') ?? []) {
-    const [, own, text = ''] = specification.exec(line) ?? [];
-    if (own === id) return flags.safeParse(jsonIn(text)).data?.slice(1);
+/** Parses a container's flags, without the binary; undefined if they are unknown. */
+export function flagsIn(result: CommandResult | undefined, id: string): readonly string[] | undefined {
+  for (const line of result?.output.split('\n') ?? []) {
+    const [, containerId, text = ''] = specLinePattern.exec(line) ?? [];
+    if (containerId === id) return flagsSchema.safeParse(jsonIn(text)).data?.slice(1);
   }
   return undefined;
 }

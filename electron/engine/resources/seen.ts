@@ -34,7 +34,7 @@ export interface Probes {
   readonly runs?: readonly ResourceQuery[];
   /** containerd's socket. */
   readonly images?: readonly string[];
-  /** What a cluster may have left on the host. */
+  /** Leftovers of a cluster to search for. */
   readonly left?: readonly Left[];
 }
 
@@ -53,75 +53,82 @@ export interface ObservedState {
   readonly left: ReadonlyMap<string, readonly string[]>;
 }
 
-/** The key of a question's answer in `ObservedState.runs`. */
+/** The key of a query's result in `ObservedState.runs`. */
 export const queryKey = (argv: readonly string[]): string => JSON.stringify(argv);
 
 export const leftKey = ({ what, of }: Left): string => JSON.stringify([what, ...of]);
 
-/** The maximum size of files that others write to as well, such as hosts and fstab. */
-const LARGEST = 1024 * 1024;
+/** The maximum size of files that other software also writes, such as /etc/hosts and /etc/fstab. */
+const MAX_FILE_BYTES = 1024 * 1024;
 
-/** The requests for everything that is wanted, without duplicates. `seen` is filled while the answers are read. */
-export function looking(wants: readonly Probes[]): { asks: Ask<void>[]; seen: ObservedState } {
-  const asks: Ask<void>[] = [];
-  const all = <T>(of: (wants: Probes) => readonly T[] | undefined): T[] => [...new Set(wants.flatMap((w) => of(w) ?? []))];
+/** Builds the requests for these probes, without duplicates. The returned state is filled in as the responses are read. */
+export function looking(probes: readonly Probes[]): { asks: Ask<void>[]; seen: ObservedState } {
+  const requests: Ask<void>[] = [];
+  const collect = <T>(select: (probe: Probes) => readonly T[] | undefined): T[] => [
+    ...new Set(probes.flatMap((probe) => select(probe) ?? [])),
+  ];
 
   /** One request for all keys. */
-  const together = <V>(keys: readonly string[], ask: (keys: readonly string[]) => Ask<readonly V[]>): Map<string, V> => {
+  const requestAll = <V>(keys: readonly string[], request: (keys: readonly string[]) => Ask<readonly V[]>): Map<string, V> => {
     const found = new Map<string, V>();
-    if (keys.length > 0) asks.push(noting(ask(keys), (values) => keys.forEach((key, i) => set(found, key, values[i]))));
+    if (keys.length > 0)
+      requests.push(onResult(request(keys), (values) => keys.forEach((key, i) => setIfDefined(found, key, values[i]))));
     return found;
   };
   /** One request for each key. */
-  const each = <V>(keys: readonly string[], ask: (key: string) => Ask<V>): Map<string, V> => {
+  const requestEach = <V>(keys: readonly string[], request: (key: string) => Ask<V>): Map<string, V> => {
     const found = new Map<string, V>();
-    for (const key of keys) asks.push(noting(ask(key), (value) => found.set(key, value)));
+    for (const key of keys) requests.push(onResult(request(key), (value) => found.set(key, value)));
     return found;
   };
 
-  const questions = new Map(all((w) => w.runs).map((question) => [queryKey(question.argv), question]));
-  const remains = new Map(all((w) => w.left).map((one) => [leftKey(one), left(one.what, one.of)]));
-  const seen = {
-    paths: together(
-      all((w) => w.paths),
+  const queries = new Map(collect((probe) => probe.runs).map((query) => [queryKey(query.argv), query]));
+  const leftoverRequests = new Map(collect((probe) => probe.left).map((one) => [leftKey(one), left(one.what, one.of)]));
+  const leftovers = new Map<string, readonly string[]>();
+  const observed: ObservedState = {
+    paths: requestAll(
+      collect((probe) => probe.paths),
       paths,
     ),
-    sysctls: together(
-      all((w) => w.sysctls),
+    sysctls: requestAll(
+      collect((probe) => probe.sysctls),
       sysctls,
     ),
-    modules: together(
-      all((w) => w.modules),
+    modules: requestAll(
+      collect((probe) => probe.modules),
       modules,
     ),
-    units: together(
-      all((w) => w.units),
+    units: requestAll(
+      collect((probe) => probe.units),
       units,
     ),
-    files: each(
-      all((w) => w.files),
-      (path) => read(path, LARGEST),
+    files: requestEach(
+      collect((probe) => probe.files),
+      (path) => read(path, MAX_FILE_BYTES),
     ),
-    commands: each(
-      all((w) => w.commands),
+    commands: requestEach(
+      collect((probe) => probe.commands),
       look,
     ),
-    images: each(
-      all((w) => w.images),
+    images: requestEach(
+      collect((probe) => probe.images),
       images,
     ),
-    left: new Map<string, readonly string[]>(),
-    runs: each([...questions.keys()], (key) => {
-      const question = questions.get(key);
-      return run(question?.seconds ?? 0, question?.argv ?? []);
+    left: leftovers,
+    runs: requestEach([...queries.keys()], (key) => {
+      const query = queries.get(key);
+      return run(query?.seconds ?? 0, query?.argv ?? []);
     }),
   };
-  asks.push(...[...remains].map(([key, ask]) => noting(ask, (found) => seen.left.set(key, found))));
-  return { asks, seen };
+  requests.push(...[...leftoverRequests].map(([key, request]) => onResult(request, (found) => leftovers.set(key, found))));
+  return { asks: requests, seen: observed };
 }
 
-function set<V>(found: Map<string, V>, key: string, value: V | undefined): void {
+function setIfDefined<V>(found: Map<string, V>, key: string, value: V | undefined): void {
   if (value !== undefined) found.set(key, value);
 }
 
-const noting = <T>(ask: Ask<T>, note: (value: T) => void): Ask<void> => ({ ...ask, read: (answer) => note(ask.read(answer)) });
+const onResult = <T>(request: Ask<T>, callback: (value: T) => void): Ask<void> => ({
+  ...request,
+  read: (answer) => callback(request.read(answer)),
+});

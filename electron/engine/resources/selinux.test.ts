@@ -6,13 +6,13 @@ test.each([
   ['1', 'enforcing', 'permissive'],
   ['0', 'Enforcing', 'permissive'],
   ['1', 'disabled', 'disabled'],
-])('enforce %s with SELINUX=%s ends as %s, and no other line changes', async (enforce, before, after) => {
+])('with enforce=%s, SELINUX=%s becomes %s and no other line changes', async (enforce, before, after) => {
   const { node, context } = reconciling();
   const config = (mode: string) => `# SELINUX=enforcing\nSELINUX=${mode}\nSELINUXTYPE=targeted\n`;
   node.put('/sys/fs/selinux/enforce', enforce);
   node.put('/etc/selinux/config', config(before));
-  node.run = ([program, mode = '']) => {
-    if (program === 'setenforce') node.put('/sys/fs/selinux/enforce', mode);
+  node.run = ([binary, mode = '']) => {
+    if (binary === 'setenforce') node.put('/sys/fs/selinux/enforce', mode);
     return { status: 0 };
   };
   expect(await reconcile([{ kind: 'selinux' }], context)).toBe('changed');

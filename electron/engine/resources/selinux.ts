@@ -5,7 +5,7 @@ import type { DiffInput, QuickKind } from './kind.ts';
 const enforce = '/sys/fs/selinux/enforce';
 const config = '/etc/selinux/config';
 
-function read({ seen: { files } }: DiffInput) {
+function parseMode({ seen: { files } }: DiffInput) {
   const before = files.get(config)?.toString('latin1') ?? '';
   const wanted = before.replace(/^SELINUX=[ \t]*enforcing/gim, 'SELINUX=permissive');
   return { now: files.get(enforce)?.toString().trim() === '1', atBoot: wanted !== before, wanted };
@@ -13,14 +13,14 @@ function read({ seen: { files } }: DiffInput) {
 
 export const selinux: QuickKind<SelinuxResource> = {
   wants: () => ({ files: [enforce, config] }),
-  differences: (_, known) => {
-    const { now, atBoot } = read(known);
+  differences: (_, current) => {
+    const { now, atBoot } = parseMode(current);
     const aspects = [...(now ? ['present mode'] : []), ...(atBoot ? ['mode after a reboot'] : [])];
     return aspects.map((aspect) => ({ aspect, found: 'enforcing', wanted: 'permissive' }));
   },
-  changes: (_, known) => {
-    const { now, atBoot, wanted } = read(known);
-    // as a whole file, so that a reset puts the former one back
+  changes: (_, current) => {
+    const { now, atBoot, wanted } = parseMode(current);
+    // written as a whole file, so that a reset restores the original
     return [
       ...(now ? [change(['setenforce', '0'])] : []),
       ...(atBoot ? [put(config, 0o644, Buffer.from(wanted, 'latin1'), 'keep')] : []),

@@ -10,45 +10,45 @@ import { queryKey, type Probes } from './seen.ts';
 const enabledStates = ['enabled', 'static', 'alias', 'indirect', 'generated'];
 
 /** A digest of the files that a service runs with. */
-export const stampOf = ({ watch }: ServiceResource, known: DiffInput): string =>
+export const stampOf = ({ watch }: ServiceResource, current: DiffInput): string =>
   sha256(
     watch
       .map((path) => {
-        const state = stateOf(known, path);
+        const state = stateOf(current, path);
         return `${path} ${state.type === 'file' ? state.digest : state.type}\n`;
       })
       .join(''),
   );
 
-/** The time limit for the test whether a service works, in seconds. */
-const ANSWER_SECONDS = 10;
+/** The timeout of a service's readiness probe. */
+const PROBE_TIMEOUT_SECONDS = 10;
 
 /** What must be observed to know the state of a service. */
 export const probesOf = ({ unit, started, watch, serves }: ServiceResource): Probes => ({
   units: [unit],
   paths: watch,
-  runs: started && serves ? [{ seconds: ANSWER_SECONDS, argv: serves.argv }] : [],
+  runs: started && serves ? [{ seconds: PROBE_TIMEOUT_SECONDS, argv: serves.argv }] : [],
 });
 
 /** The differences between a service and what is wanted. */
-export function differencesOf(resource: ServiceResource, known: DiffInput): Difference[] {
-  const unit = known.seen.units.get(resource.unit);
+export function differencesOf(resource: ServiceResource, current: DiffInput): Difference[] {
+  const unit = current.seen.units.get(resource.unit);
   if (!unit || unit.load === 'not-found') return [{ aspect: 'unit', found: 'not found', wanted: 'loaded' }];
   const enabled = enabledStates.includes(unit.enabled) ? [] : differs('enabled', unit.enabled, 'enabled');
   if (!resource.started) return enabled;
   if (unit.active !== 'active') return [...enabled, { aspect: 'state', found: `${unit.active} (${unit.sub})`, wanted: 'active' }];
-  const older = stale(resource, unit, known);
-  if (older.length > 0) return [...enabled, ...older];
-  return [...enabled, ...(doesServe(resource, known) ? [] : [{ aspect: 'serves', found: 'no', wanted: 'yes' }])];
+  const outdated = diffWatchedFiles(resource, unit, current);
+  if (outdated.length > 0) return [...enabled, ...outdated];
+  return [...enabled, ...(passesProbe(resource, current) ? [] : [{ aspect: 'serves', found: 'no', wanted: 'yes' }])];
 }
 
-/** Whether the test of a service succeeded; true if it has none. */
-function doesServe({ serves }: ServiceResource, known: DiffInput): boolean {
+/** Whether a service's readiness probe (`serves`) succeeded; true if it has none. */
+function passesProbe({ serves }: ServiceResource, current: DiffInput): boolean {
   if (serves === undefined) return true;
-  const ran = known.seen.runs.get(queryKey(serves.argv));
-  if (ran?.status !== 0) return false;
+  const result = current.seen.runs.get(queryKey(serves.argv));
+  if (result?.status !== 0) return false;
   const { prints } = serves;
-  return prints === undefined || ran.output.split('\n').some((line) => hasWords(line, prints));
+  return prints === undefined || result.output.split('\n').some((line) => hasWords(line, prints));
 }
 
 /** Whether a line contains these words in this order. */
@@ -59,22 +59,22 @@ function hasWords(line: string, words: readonly string[]): boolean {
 }
 
 /**
- * The progress of a service: `to-start` if it does not run or runs with older files, `starting` while systemd starts it, `silent`
- * if it runs but its test fails.
+ * A service's state: `stands` if it runs and passes its probe, `to-start` if it is stopped or runs with outdated files,
+ * `starting` while systemd starts it, and `silent` if it runs but fails its probe.
  */
 export type ServiceState = 'stands' | 'to-start' | 'starting' | 'silent';
 
 /**
- * The progress of a service. A unit that has ended and will be restarted by systemd is `to-start`, because that may go on for
- * ever. Pure.
+ * Classifies a service. A unit that has exited and awaits systemd's auto-restart is `to-start`, because that may repeat for ever.
+ * Pure.
  */
-export function serviceStateOf(resource: ServiceResource, known: DiffInput): ServiceState {
-  const unit = known.seen.units.get(resource.unit);
+export function serviceStateOf(resource: ServiceResource, current: DiffInput): ServiceState {
+  const unit = current.seen.units.get(resource.unit);
   if (!unit || unit.load === 'not-found' || (unit.active !== 'active' && !isStarting(unit))) return 'to-start';
-  if (stale(resource, unit, known).length > 0) return 'to-start';
+  if (diffWatchedFiles(resource, unit, current).length > 0) return 'to-start';
   // while systemd works on the unit, the previous process may still be running
   if (unit.active !== 'active' || unit.job) return 'starting';
-  return doesServe(resource, known) ? 'stands' : 'silent';
+  return passesProbe(resource, current) ? 'stands' : 'silent';
 }
 
 const isStarting = ({ active, sub, job }: UnitState): boolean =>
@@ -84,11 +84,11 @@ const isStarting = ({ active, sub, job }: UnitState): boolean =>
  * A service that Barque has started has a stamp until the next reboot. Without a stamp, the times of files and start are
  * compared.
  */
-function stale(resource: ServiceResource, unit: UnitState, known: DiffInput): Difference[] {
+function diffWatchedFiles(resource: ServiceResource, unit: UnitState, current: DiffInput): Difference[] {
   if (resource.watch.length === 0) return [];
-  if (unit.stamp !== undefined) return differs('runs with', unit.stamp, stampOf(resource, known));
+  if (unit.stamp !== undefined) return differs('runs with', unit.stamp, stampOf(resource, current));
   const changed = resource.watch.filter((path) => {
-    const state = stateOf(known, path);
+    const state = stateOf(current, path);
     return state.type === 'missing' || unit.since === undefined || state.changed > unit.since;
   });
   return changed.map((path) => ({ aspect: 'runs with', found: `an older ${path}`, wanted: 'this one' }));

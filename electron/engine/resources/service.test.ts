@@ -22,9 +22,9 @@ beforeEach(() => {
     starts.push(unit);
     return { active: 'active' };
   };
-  node.run = ([program = '', name = '', ...rest]) => {
-    if (program === 'journalctl') return { status: 0, output: log };
-    if (program !== 'ask') return { status: 127 };
+  node.run = ([binary = '', name = '', ...rest]) => {
+    if (binary === 'journalctl') return { status: 0, output: log };
+    if (binary !== 'ask') return { status: 127 };
     return answering.has(name) ? { status: 0, output: `${rest.join(' ')}\n` } : { status: 1, errors: `${name}: no answer\n` };
   };
 });
@@ -37,7 +37,7 @@ const service = (serves?: Partial<NonNullable<ServiceResource['serves']>>): Serv
   watch: ['/etc/x.conf'],
   serves: { argv: ['ask', 'x'], restart: true, timeoutSeconds: 0, ...serves },
 });
-const runs = async () => {
+const startUnresponsive = async () => {
   answering.add('x');
   await reconcile([service()], context);
   answering.delete('x');
@@ -45,8 +45,8 @@ const runs = async () => {
 };
 
 describe('a service that runs', () => {
-  it('is satisfied only if its test succeeds too', async () => {
-    await runs();
+  it('is satisfied only if its probe succeeds too', async () => {
+    await startUnresponsive();
     expect(await states([service()])).toEqual(['unsatisfied']);
     answering.add('x');
     expect(await states([service()])).toEqual(['satisfied']);
@@ -54,15 +54,15 @@ describe('a service that runs', () => {
     expect(starts).toEqual([]);
   });
 
-  it('is tested in the same round trip that observes it', async () => {
-    await runs();
+  it('is probed in the same round trip that observes it', async () => {
+    await startUnresponsive();
     node.trips.length = 0;
     await states([service()]);
     expect(node.trips).toEqual([['paths', 'units', 'run']]);
   });
 
-  it('works if its test prints a line with the wanted words, whatever is between them', async () => {
-    await runs();
+  it('passes its probe if a line has the expected words in order, whatever is between them', async () => {
+    await startUnresponsive();
     answering.add('x');
     const printing = (...words: string[]) => service({ argv: ['ask', 'x', 'grpc.v1   cri', ' - ', 'error'], prints: words });
     expect(await states([printing('grpc.v1', 'cri', 'error')])).toEqual(['satisfied']);
@@ -70,8 +70,8 @@ describe('a service that runs', () => {
     expect(await states([printing('cri', 'grpc.v1')])).toEqual(['unsatisfied']);
   });
 
-  it('but does not work is restarted once', async () => {
-    await runs();
+  it('but fails its probe is restarted once', async () => {
+    await startUnresponsive();
     node.starts = () => {
       starts.push(unit);
       answering.add('x');
@@ -81,8 +81,8 @@ describe('a service that runs', () => {
     expect(starts).toEqual([unit]);
   });
 
-  it('and still does not work after a restart is reported with the test, its answer, and the line of the log that explains it', async () => {
-    await runs();
+  it("and still fails its probe after a restart is reported with the probe's output and its log", async () => {
+    await startUnresponsive();
     log =
       'level=info starting\nlevel=warning failed to load plugin: too many open files\nlevel=error no network\nlevel=info ready\n';
     expect(await codeOf(reconcile([service()], context))).toEqual({
@@ -100,12 +100,12 @@ describe('a service that runs', () => {
   });
 });
 
-describe('a service that may wait for others', () => {
+describe('a service that depends on peers on other hosts', () => {
   const others = ['m2', 'm3'].map((name) => ({ name, argv: ['ask', name] }));
   const member = service({ restart: false, others });
 
-  it('is never restarted because it does not work', async () => {
-    await runs();
+  it('is never restarted for failing its probe', async () => {
+    await startUnresponsive();
     expect(await codeOf(reconcile([member], context))).toMatchObject({ code: 'service.waits' });
     expect(starts).toEqual([]);
   });
@@ -119,7 +119,7 @@ describe('a service that may wait for others', () => {
   });
 
   it('reports which hosts it waits for until they answer', async () => {
-    const patient = service({ restart: false, others, timeoutSeconds: 60 });
+    const withLongTimeout = service({ restart: false, others, timeoutSeconds: 60 });
     context = {
       ...context,
       emit: (event) => {
@@ -127,28 +127,28 @@ describe('a service that may wait for others', () => {
         if (event.type === 'step-waiting') answering.add('x');
       },
     };
-    expect(await reconcile([patient], context)).toBe('changed');
+    expect(await reconcile([withLongTimeout], context)).toBe('changed');
     expect(events.filter(({ type }) => type === 'step-waiting')).toEqual([{ type: 'step-waiting', what: 'm2\nm3' }]);
     expect(starts).toEqual([unit]);
   });
 
-  it('and is starting with its present files is not started again', async () => {
-    await runs();
+  it('is not started again while it is starting with its current files', async () => {
+    await startUnresponsive();
     node.units.set(unit, { active: 'activating', sub: 'start', enabled: 'enabled', stamp: node.units.get(unit)?.stamp ?? '' });
     expect(await codeOf(reconcile([member], context))).toMatchObject({ code: 'service.waits', params: { others: ['m2', 'm3'] } });
     expect(starts).toEqual([]);
   });
 
-  it('is still awaited if its test succeeds and then fails again', async () => {
+  it('is still awaited if its probe succeeds and then fails again', async () => {
     const answers = [1, 1, 0, 1, 0, 0];
-    node.run = ([program]) => ({ status: program === 'ask' ? (answers.shift() ?? 0) : 0 });
+    node.run = ([binary]) => ({ status: binary === 'ask' ? (answers.shift() ?? 0) : 0 });
     expect(await reconcile([service({ restart: false, timeoutSeconds: 60 })], context)).toBe('changed');
     expect(answers).toEqual([]);
     expect(starts).toEqual([unit]);
   });
 
   it('is restarted if its files have changed', async () => {
-    await runs();
+    await startUnresponsive();
     node.put('/etc/x.conf', 'b');
     answering.add('x');
     expect(await reconcile([member], context)).toBe('changed');
@@ -166,8 +166,8 @@ describe('the start of a service', () => {
         if (event.type === 'step-waiting') node.units.set(unit, { active: 'failed', enabled: 'enabled', stamp: '' });
       },
     };
-    const waits = service({ timeoutSeconds: 60 });
-    expect(await codeOf(reconcile([waits], context))).toMatchObject({ code: 'service.failed' });
+    const resource = service({ timeoutSeconds: 60 });
+    expect(await codeOf(reconcile([resource], context))).toMatchObject({ code: 'service.failed' });
   });
 
   it('that failed is reported with its log, even if systemd keeps trying', async () => {

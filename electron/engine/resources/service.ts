@@ -16,28 +16,30 @@ import { queryKey } from './seen.ts';
 import { differencesOf, type ServiceState, stampOf, serviceStateOf, probesOf } from './service-state.ts';
 
 /** How many lines of a log are searched for the reason, and how many of the last ones are shown. */
-const LOOKED_AT = 200;
-const SHOWN = 12;
-/** How many lines of the answer to the test are shown. */
-const ANSWERED = 4;
+const SEARCHED_LINES = 200;
+const SHOWN_LINES = 12;
+/** How many lines of the probe's output are shown. */
+const PROBE_OUTPUT_LINES = 4;
 
 /**
- * The evidence why a unit does not work: its answer to the test (`said`), the lines of its log that explain it, and the end of
- * the log.
+ * Collects the evidence for a failing unit: its probe's output, the log lines that explain the failure, and the end of the log.
  */
-async function logOf(unit: string, said: string, { node, signal }: ResourceContext): Promise<string[]> {
-  const argv = ['journalctl', '--unit', unit, '--lines', String(LOOKED_AT), '--no-pager', '--output', 'cat'];
+async function collectEvidence(unit: string, probeOutput: string, { node, signal }: ResourceContext): Promise<string[]> {
+  const argv = ['journalctl', '--unit', unit, '--lines', String(SEARCHED_LINES), '--no-pager', '--output', 'cat'];
   const [log] = await node.ask([run(15, argv)], signal);
-  return [...evidenceOf(said, ANSWERED), ...diagnosticLines(evidenceOf(log.output, LOOKED_AT), SHOWN)];
+  return [
+    ...evidenceOf(probeOutput, PROBE_OUTPUT_LINES),
+    ...diagnosticLines(evidenceOf(log.output, SEARCHED_LINES), SHOWN_LINES),
+  ];
 }
 
-/** The time limit for the start of a unit without a test, in seconds. */
+/** The start timeout of a unit without a probe. */
 const START_SECONDS = 300;
-/** How long a running unit that does not work is given before it is restarted, in seconds. */
+/** How long a running unit may fail its probe before it is restarted. */
 const SETTLE_SECONDS = 10;
 const PAUSE_MS = 500;
-/** The time limit for the answer of another host, in seconds. */
-const OTHER_SECONDS = 5;
+/** The timeout for probing a peer on another host. */
+const PEER_TIMEOUT_SECONDS = 5;
 
 export const service: SlowKind<ServiceResource> = {
   wants: probesOf,
@@ -47,90 +49,98 @@ export const service: SlowKind<ServiceResource> = {
 };
 
 /**
- * Enables a unit, starts it if it does not run with its present files, and waits until it works. A unit that runs but does not
- * work is restarted once, if that may help. A unit that is already starting is only awaited.
+ * Enables a unit, starts it unless it runs with its current files, and waits until it passes its probe. A running unit that fails
+ * the probe is restarted once, if that may help. A unit that is already starting is only awaited.
  * @throws {ProblemError} `service.failed`, `service.silent`, `service.waits`, each with its log; `resource.failed` if systemd
  * refuses the unit
  */
-async function reconcile(resource: ServiceResource, context: ResourceContext, { known }: ReconcileState): Promise<DiffInput> {
+async function reconcile(
+  resource: ServiceResource,
+  context: ResourceContext,
+  { known: current }: ReconcileState,
+): Promise<DiffInput> {
   const request = (action: 'start' | 'enable') =>
-    naming(startService(resource.unit, action, stampOf(resource, known)), resource, context.node.host);
-  if (!resource.started) return look([probesOf(resource)], known.contents, context, [request('enable')]);
-  const isStarted = serviceStateOf(resource, known) === 'to-start';
-  const mayRestart = !isStarted && resource.serves?.restart === true;
-  const end = await untilItServes(resource, known, context, { first: request(isStarted ? 'start' : 'enable'), mayRestart });
-  if (end.standing === 'stands') return end.known;
-  if (!mayRestart || end.standing !== 'silent') throw await failure(resource, end, context);
-  const again = await untilItServes(resource, known, context, { first: request('start'), mayRestart: false });
-  if (again.standing === 'stands') return again.known;
-  throw await failure(resource, again, context);
+    naming(startService(resource.unit, action, stampOf(resource, current)), resource, context.node.host);
+  if (!resource.started) return look([probesOf(resource)], current.contents, context, [request('enable')]);
+  const needsStart = serviceStateOf(resource, current) === 'to-start';
+  const mayRestart = !needsStart && resource.serves?.restart === true;
+  const result = await waitUntilServing(resource, current, context, {
+    first: request(needsStart ? 'start' : 'enable'),
+    mayRestart,
+  });
+  if (result.state === 'stands') return result.current;
+  if (!mayRestart || result.state !== 'silent') throw await buildError(resource, result, context);
+  const afterRestart = await waitUntilServing(resource, current, context, { first: request('start'), mayRestart: false });
+  if (afterRestart.state === 'stands') return afterRestart.current;
+  throw await buildError(resource, afterRestart, context);
 }
 
-/** The result of waiting for a unit: what was observed last, and which other hosts did not answer. */
-interface End {
-  readonly standing: ServiceState;
-  readonly known: DiffInput;
-  readonly silent: readonly string[];
+/** The result of waiting for a unit: the last observation, and the peers that did not respond. */
+interface WaitResult {
+  readonly state: ServiceState;
+  readonly current: DiffInput;
+  readonly unresponsive: readonly string[];
 }
 
-/** Sends the first request, and observes the unit until it works, has failed, or the time is up. */
-async function untilItServes(
+/** Sends the first request, and polls the unit until it passes its probe, fails or times out. */
+async function waitUntilServing(
   resource: ServiceResource,
   { contents }: DiffInput,
   context: ResourceContext,
   { first, mayRestart }: { readonly first: Ask<void>; readonly mayRestart: boolean },
-): Promise<End> {
+): Promise<WaitResult> {
   const { node, signal, emit } = context;
   const { unit, serves } = resource;
   const seconds = serves?.timeoutSeconds ?? START_SECONDS;
   const [deadline, settling] = [new Deadline(seconds, node), new Deadline(SETTLE_SECONDS, node)];
-  let known = await look([probesOf(resource)], contents, context, [first]);
-  let standing = serviceStateOf(resource, known);
-  if (standing === 'stands') return { standing, known, silent: [] };
-  let told = '';
+  let current = await look([probesOf(resource)], contents, context, [first]);
+  let state = serviceStateOf(resource, current);
+  if (state === 'stands') return { state, current, unresponsive: [] };
+  let lastReported = '';
   for (;;) {
-    if (standing === 'stands') {
-      // with its files again; on a busy host the test may fail once more
-      known = await look([probesOf(resource)], contents, context);
-      standing = serviceStateOf(resource, known);
+    if (state === 'stands') {
+      // observe it with its files again; on a busy host the probe may fail once more
+      current = await look([probesOf(resource)], contents, context);
+      state = serviceStateOf(resource, current);
     }
-    if (standing === 'stands' || standing === 'to-start') return { standing, known, silent: [] };
-    const silent = await silentOthers(resource, context);
-    deadline.reached([standing, ...silent].join());
-    if (deadline.passed || (mayRestart && standing === 'silent' && settling.passed)) return { standing, known, silent };
-    const what = silent.length > 0 ? silent : [unmet(standing === 'starting' ? 'starting' : 'no-answer', unit)];
-    if (waitingFor(what) !== told) emit({ type: 'step-waiting', what: waitingFor(what) });
-    told = waitingFor(what);
+    if (state === 'stands' || state === 'to-start') return { state, current, unresponsive: [] };
+    const unresponsive = await findUnresponsivePeers(resource, context);
+    deadline.reached([state, ...unresponsive].join());
+    if (deadline.passed || (mayRestart && state === 'silent' && settling.passed)) return { state, current, unresponsive };
+    const what = unresponsive.length > 0 ? unresponsive : [unmet(state === 'starting' ? 'starting' : 'no-answer', unit)];
+    if (waitingFor(what) !== lastReported) emit({ type: 'step-waiting', what: waitingFor(what) });
+    lastReported = waitingFor(what);
     await sleep(node.pace.pauseMs(PAUSE_MS), undefined, { signal });
     // without its files, which are large and have been observed already
     const unwatched = { ...resource, watch: [] };
-    known = await look([probesOf(unwatched)], contents, context);
-    standing = serviceStateOf(unwatched, known);
+    current = await look([probesOf(unwatched)], contents, context);
+    state = serviceStateOf(unwatched, current);
   }
 }
 
-/** The other hosts that the unit needs and that do not answer. */
-async function silentOthers({ serves }: ServiceResource, { node, signal }: ResourceContext): Promise<string[]> {
-  const others = serves?.others ?? [];
+/** Finds the unit's peers that do not respond. */
+async function findUnresponsivePeers({ serves }: ServiceResource, { node, signal }: ResourceContext): Promise<string[]> {
+  const peers = serves?.others ?? [];
   const answers = await node.ask(
-    others.map(({ argv }) => run(OTHER_SECONDS, argv)),
+    peers.map(({ argv }) => run(PEER_TIMEOUT_SECONDS, argv)),
     signal,
   );
-  return others.flatMap(({ name }, i) => (answers[i]?.status === 0 ? [] : [name]));
+  return peers.flatMap(({ name }, i) => (answers[i]?.status === 0 ? [] : [name]));
 }
 
-async function failure(resource: ServiceResource, end: End, context: ResourceContext): Promise<ProblemError> {
+async function buildError(resource: ServiceResource, result: WaitResult, context: ResourceContext): Promise<ProblemError> {
   const { unit, serves } = resource;
   const { host } = context.node;
-  const asked = serves && end.standing === 'silent' ? end.known.seen.runs.get(queryKey(serves.argv)) : undefined;
-  const evidence = await logOf(unit, `${asked?.output ?? ''}\n${asked?.errors ?? ''}`, context);
-  return new ProblemError({ ...problemOf(resource, end, context.node.pace.factor), host, evidence });
+  const probeResult = serves && result.state === 'silent' ? result.current.seen.runs.get(queryKey(serves.argv)) : undefined;
+  const evidence = await collectEvidence(unit, `${probeResult?.output ?? ''}\n${probeResult?.errors ?? ''}`, context);
+  return new ProblemError({ ...toProblem(resource, result, context.node.pace.factor), host, evidence });
 }
 
-function problemOf({ unit, serves }: ServiceResource, { standing, known, silent }: End, factor: number): Problem {
-  const state = known.seen.units.get(unit);
+function toProblem({ unit, serves }: ServiceResource, { state, current, unresponsive }: WaitResult, factor: number): Problem {
+  const unitState = current.seen.units.get(unit);
   const seconds = (serves?.timeoutSeconds ?? START_SECONDS) * factor;
-  if (serves?.others !== undefined && standing !== 'to-start') return problem('service.waits', { unit, others: silent, seconds });
-  if (standing === 'silent') return problem('service.silent', { unit, seconds });
-  return problem('service.failed', { unit, state: `${state?.active ?? 'inactive'} (${state?.sub ?? ''})` });
+  if (serves?.others !== undefined && state !== 'to-start')
+    return problem('service.waits', { unit, others: unresponsive, seconds });
+  if (state === 'silent') return problem('service.silent', { unit, seconds });
+  return problem('service.failed', { unit, state: `${unitState?.active ?? 'inactive'} (${unitState?.sub ?? ''})` });
 }

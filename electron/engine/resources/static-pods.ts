@@ -15,76 +15,76 @@ import { type HostLayout, ctr } from '../../../shared/model/host-layout.ts';
 
 type Pod = StaticPodsResource['pods'][number];
 
-const idsOf = (layout: HostLayout, { node }: StaticPodsResource, { component }: Pod): ResourceQuery =>
+const podIdsQuery = (layout: HostLayout, { node }: StaticPodsResource, { component }: Pod): ResourceQuery =>
   idsQuery(layout, { namespace: 'kube-system', pod: `${component}-${node}`, container: component });
 
-const questionsOf = (layout: HostLayout, resource: StaticPodsResource): ResourceQuery[] => [
-  ...resource.pods.map((pod) => idsOf(layout, resource, pod)),
+const buildQueries = (layout: HostLayout, resource: StaticPodsResource): ResourceQuery[] => [
+  ...resource.pods.map((pod) => podIdsQuery(layout, resource, pod)),
   startsQuery(layout),
   ...(resource.pods.some(({ flags }) => flags !== undefined) ? [flagsQuery(layout)] : []),
 ];
 
-/** A pod with its latest container; none where none runs. */
-interface PodNow {
+/** A pod with its newest running container, if any. */
+interface PodState {
   readonly pod: Pod;
   readonly container: Running | undefined;
-  /** The flags of that container, where they are known. */
+  /** The container's flags, if they are known. */
   readonly flags: readonly string[] | undefined;
 }
 
-const nowOf = (
+const parsePodStates = (
   layout: HostLayout,
   resource: StaticPodsResource,
-  answerTo: (question: ResourceQuery) => CommandResult | undefined,
-): PodNow[] =>
+  resultOf: (query: ResourceQuery) => CommandResult | undefined,
+): PodState[] =>
   resource.pods.map((pod) => {
-    const [container] = runningOf(answerTo(idsOf(layout, resource, pod)), answerTo(startsQuery(layout)));
-    return { pod, container, flags: container && flagsIn(answerTo(flagsQuery(layout)), container.id) };
+    const [container] = runningOf(resultOf(podIdsQuery(layout, resource, pod)), resultOf(startsQuery(layout)));
+    return { pod, container, flags: container && flagsIn(resultOf(flagsQuery(layout)), container.id) };
   });
 
 /** The latest change of the files that a pod's containers read at their start. A missing file counts as changed. */
-const changedAt = ({ watch }: Pod, known: DiffInput): number =>
+const changedAt = ({ watch }: Pod, current: DiffInput): number =>
   Math.max(
     ...watch.map((path) => {
-      const state = stateOf(known, path);
+      const state = stateOf(current, path);
       return state.type === 'missing' ? Infinity : state.changed;
     }),
   );
 
-type Lag = 'not-running' | 'older-files' | 'other-flags';
+type MismatchReason = 'not-running' | 'older-files' | 'other-flags';
 
-interface Lagging extends Omit<Difference, 'aspect'> {
+interface Mismatch extends Omit<Difference, 'aspect'> {
   readonly component: string;
-  readonly lag: Lag;
+  readonly reason: MismatchReason;
 }
 
-/** What each pod lacks to run with the files that there are, and with its flags. */
-const lagsOf = (pods: readonly PodNow[], known: DiffInput): Lagging[] =>
-  pods.flatMap(({ pod, container, flags }): Lagging[] => {
+/** Finds the pods that are not running, or run with outdated files or flags. */
+const findMismatches = (pods: readonly PodState[], current: DiffInput): Mismatch[] =>
+  pods.flatMap(({ pod, container, flags }): Mismatch[] => {
     const { component } = pod;
-    if (container === undefined) return [{ component, lag: 'not-running', found: 'not seen running', wanted: 'running' }];
-    const others = (pod.flags ?? [])
+    if (container === undefined) return [{ component, reason: 'not-running', found: 'not seen running', wanted: 'running' }];
+    const flagMismatches = (pod.flags ?? [])
       .filter((flag) => flags?.includes(flag) === false)
-      .map((flag): Lagging => ({ component, lag: 'other-flags', found: sameFlag(flag, flags), wanted: flag }));
-    return changedAt(pod, known) > container.started
-      ? [...others, { component, lag: 'older-files', found: 'runs with older files', wanted: 'with these' }]
-      : others;
+      .map((flag): Mismatch => ({ component, reason: 'other-flags', found: findCurrentFlag(flag, flags), wanted: flag }));
+    return changedAt(pod, current) > container.started
+      ? [...flagMismatches, { component, reason: 'older-files', found: 'runs with older files', wanted: 'with these' }]
+      : flagMismatches;
   });
 
-/** The same flag with its present value. */
-const sameFlag = (wanted: string, flags: readonly string[] = []): string =>
+/** Finds the current value of a flag. */
+const findCurrentFlag = (wanted: string, flags: readonly string[] = []): string =>
   flags.find((flag) => flag.startsWith(`${wanted.split('=')[0] ?? ''}=`)) ?? 'missing';
 
-const differencesOf = (lags: readonly Lagging[]): Difference[] =>
-  lags.map(({ component, found, wanted }) => ({ aspect: component, found, wanted }));
+const toDifferences = (mismatches: readonly Mismatch[]): Difference[] =>
+  mismatches.map(({ component, found, wanted }) => ({ aspect: component, found, wanted }));
 
 export const staticPods: SlowKind<StaticPodsResource> = {
-  wants: (resource, layout) => ({ runs: questionsOf(layout, resource), paths: resource.pods.flatMap((pod) => pod.watch) }),
-  differences: (resource, known) =>
-    differencesOf(
-      lagsOf(
-        nowOf(known.layout, resource, ({ argv }) => known.seen.runs.get(queryKey(argv))),
-        known,
+  wants: (resource, layout) => ({ runs: buildQueries(layout, resource), paths: resource.pods.flatMap((pod) => pod.watch) }),
+  differences: (resource, current) =>
+    toDifferences(
+      findMismatches(
+        parsePodStates(current.layout, resource, ({ argv }) => current.seen.runs.get(queryKey(argv))),
+        current,
       ),
     ),
   // a command may have written a manifest
@@ -93,63 +93,69 @@ export const staticPods: SlowKind<StaticPodsResource> = {
   reconcile,
 };
 
-/** An error about a container that has ended already does not matter: the next look shows the result. */
-const end = (layout: HostLayout, id: string, how: 'SIGTERM' | 'SIGKILL') =>
-  run(10, ctr(layout, 'tasks', 'kill', '--signal', how, id));
+/** An error for a container that has already exited is ignored: the next poll shows the result. */
+const killRequest = (layout: HostLayout, id: string, signalName: 'SIGTERM' | 'SIGKILL') =>
+  run(10, ctr(layout, 'tasks', 'kill', '--signal', signalName, id));
 
 /**
- * Ends each container that is older than its files, by force after a time limit, and waits until the kubelet has started the next
- * one. Later steps test whether it works.
+ * Stops each container that started before its files changed, with SIGKILL after the grace period, and waits until the kubelet
+ * has started its replacement. Later steps check that it works.
  * @throws {ProblemError} `resource.not-in-place` after the resource's time limit
  */
-async function reconcile(resource: StaticPodsResource, context: ResourceContext, { known }: ReconcileState): Promise<undefined> {
+async function reconcile(
+  resource: StaticPodsResource,
+  context: ResourceContext,
+  { known: current }: ReconcileState,
+): Promise<undefined> {
   const { node, signal, emit } = context;
   const { layout } = node;
   const { graceSeconds, kubeletSeconds = 0, timeoutSeconds } = resource;
-  const questions = questionsOf(layout, resource);
+  const queries = buildQueries(layout, resource);
   const deadline = new Deadline(timeoutSeconds, node);
-  /** When each container is told to end next, and how. */
-  const due = new Map<string, { readonly at: number; readonly how: 'SIGTERM' | 'SIGKILL' | undefined }>();
-  const next = (id: string): 'SIGTERM' | 'SIGKILL' | undefined => {
+  /** The time and the signal of each container's next stop attempt. */
+  const due = new Map<string, { readonly at: number; readonly signalName: 'SIGTERM' | 'SIGKILL' | undefined }>();
+  const nextSignal = (id: string): 'SIGTERM' | 'SIGKILL' | undefined => {
     const now = performance.now();
-    const { at, how } = due.get(id) ?? { at: now + kubeletSeconds * 1000, how: 'SIGTERM' };
+    const { at, signalName } = due.get(id) ?? { at: now + kubeletSeconds * 1000, signalName: 'SIGTERM' };
     if (now < at) {
-      due.set(id, { at, how });
+      due.set(id, { at, signalName });
       return undefined;
     }
-    due.set(id, { at: now + graceSeconds * 1000, how: how === 'SIGTERM' ? 'SIGKILL' : undefined });
-    return how;
+    due.set(id, { at: now + graceSeconds * 1000, signalName: signalName === 'SIGTERM' ? 'SIGKILL' : undefined });
+    return signalName;
   };
-  for (let told = ''; ;) {
+  for (let lastReported = ''; ;) {
     const answers = await node.ask(
-      questions.map(({ seconds, argv }) => run(seconds, argv)),
+      queries.map(({ seconds, argv }) => run(seconds, argv)),
       signal,
     );
-    const pods = nowOf(
+    const pods = parsePodStates(
       layout,
       resource,
-      (question) => answers[questions.findIndex(({ argv }) => queryKey(argv) === queryKey(question.argv))],
+      (query) => answers[queries.findIndex(({ argv }) => queryKey(argv) === queryKey(query.argv))],
     );
-    const lags = lagsOf(pods, known);
-    const [first] = differencesOf(lags);
+    const mismatches = findMismatches(pods, current);
+    const [first] = toDifferences(mismatches);
     if (first === undefined) return;
-    const endings = pods.flatMap(({ pod, container }) => {
-      const how = container && changedAt(pod, known) > container.started ? next(container.id) : undefined;
-      return container && how ? [{ id: container.id, how }] : [];
+    const kills = pods.flatMap(({ pod, container }) => {
+      const signalName = container && changedAt(pod, current) > container.started ? nextSignal(container.id) : undefined;
+      return container && signalName ? [{ id: container.id, signalName }] : [];
     });
     await node.ask(
-      endings.map(({ id, how }) => end(layout, id, how)),
+      kills.map(({ id, signalName }) => killRequest(layout, id, signalName)),
       signal,
     );
-    deadline.reached(lags.map(({ component, lag }) => `${component} ${lag}`).join());
+    deadline.reached(mismatches.map(({ component, reason }) => `${component} ${reason}`).join());
     if (deadline.passed) {
       const params = { resource: nameOf(resource), ...first };
       throw new ProblemError(problem('resource.not-in-place', params, { host: node.host }));
     }
-    const waits = new Set(lags.map(({ component, lag }) => unmet(lag === 'other-flags' ? 'older-files' : lag, component)));
-    const what = waitingFor([...waits]);
-    if (what !== told) emit({ type: 'step-waiting', what });
-    told = what;
-    if (endings.length === 0) await sleep(node.pace.pauseMs(1000), undefined, { signal });
+    const reasons = new Set(
+      mismatches.map(({ component, reason }) => unmet(reason === 'other-flags' ? 'older-files' : reason, component)),
+    );
+    const what = waitingFor([...reasons]);
+    if (what !== lastReported) emit({ type: 'step-waiting', what });
+    lastReported = what;
+    if (kills.length === 0) await sleep(node.pace.pauseMs(1000), undefined, { signal });
   }
 }

@@ -4,8 +4,8 @@ import { differs, type QuickKind } from './kind.ts';
 
 export const stopped: QuickKind<StoppedResource> = {
   wants: ({ unit }) => ({ units: [unit] }),
-  differences: ({ unit }, { seen }) => {
-    const active = seen.units.get(unit)?.active ?? 'inactive';
+  differences: ({ unit }, { seen: observed }) => {
+    const active = observed.units.get(unit)?.active ?? 'inactive';
     return active === 'failed' ? [] : differs('state', active, 'inactive');
   },
   changes: ({ unit }) => [stopService(unit)],

@@ -11,7 +11,7 @@ const swaps = '/proc/swaps';
 const isSwapLine = (line: string): boolean => !/^\s*#/.test(line) && line.trim().split(/\s+/)[2] === 'swap';
 
 /** The number of active swap areas: /proc/swaps has one line for each after its heading. */
-const areas = (text: string): number => text.trim().split('\n').length - 1;
+const countSwapAreas = (text: string): number => text.trim().split('\n').length - 1;
 
 /** All loaded swap units of systemd (systemctl(1) accepts a pattern). */
 export const swapUnitsQuery: ResourceQuery = {
@@ -20,12 +20,12 @@ export const swapUnitsQuery: ResourceQuery = {
 };
 
 /**
- * The units besides those for /etc/fstab that turn swap on at boot: units with their own files, and generated ones (zram, a GPT
- * partition). Units that systemd created for active areas have no file; those for fstab name it as their source.
+ * Finds the units that turn swap on at boot, apart from those for /etc/fstab: units with their own files, and generated ones
+ * (zram, a GPT partition). Units that systemd created for active areas have no file; those for fstab name it as their source.
  */
-export function swapUnitsIn(said: CommandResult | undefined): string[] {
-  if (said?.status !== 0) return [];
-  return said.output
+export function swapUnitsIn(result: CommandResult | undefined): string[] {
+  if (result?.status !== 0) return [];
+  return result.output
     .split(/\n\s*\n/)
     .map((block) => new Map(block.split('\n').map((line) => [line.replace(/=.*/s, ''), line.replace(/^[^=]*=/, '')])))
     .filter((unit) => unit.get('LoadState') === 'loaded' && unit.get('SourcePath') !== fstab)
@@ -33,36 +33,36 @@ export function swapUnitsIn(said: CommandResult | undefined): string[] {
     .flatMap((unit) => /^[A-Za-z0-9:_.\\@-]{1,250}\.swap$/.exec(unit.get('Id') ?? '')?.[0] ?? []);
 }
 
-const swapUnits = ({ seen }: DiffInput): string[] => swapUnitsIn(seen.runs.get(queryKey(swapUnitsQuery.argv)));
+const swapUnits = ({ seen: observed }: DiffInput): string[] => swapUnitsIn(observed.runs.get(queryKey(swapUnitsQuery.argv)));
 
 /**
  * Swap is off, and no line of /etc/fstab and no unit turns it on again after a reboot. Units are masked, as by `systemctl mask`.
  */
 export const swapOff: QuickKind<SwapResource> = {
   wants: () => ({ paths: [fstab], files: [fstab, swaps], runs: [swapUnitsQuery] }),
-  differences: (_, known) => {
-    const { files } = known.seen;
-    const on = areas(files.get(swaps)?.toString('latin1') ?? '');
-    const kept = (files.get(fstab)?.toString('latin1') ?? '').split('\n').filter(isSwapLine).length;
+  differences: (_, current) => {
+    const { files } = current.seen;
+    const activeAreas = countSwapAreas(files.get(swaps)?.toString('latin1') ?? '');
+    const fstabEntries = (files.get(fstab)?.toString('latin1') ?? '').split('\n').filter(isSwapLine).length;
     return [
-      ...differs('swap areas', String(Math.max(0, on)), '0'),
-      ...differs('swap lines in /etc/fstab', String(kept), '0'),
-      ...differs('swap units', swapUnits(known).join(' ') || 'none', 'none'),
+      ...differs('swap areas', String(Math.max(0, activeAreas)), '0'),
+      ...differs('swap lines in /etc/fstab', String(fstabEntries), '0'),
+      ...differs('swap units', swapUnits(current).join(' ') || 'none', 'none'),
     ];
   },
-  changes: (_, known) => {
-    const masks = swapUnits(known).map((unit) => link(unitPath(unit), '/dev/null', ownershipOf(unitPath(unit))));
-    const on = areas(known.seen.files.get(swaps)?.toString('latin1') ?? '') > 0;
-    return [...masks, ...(on || masks.length > 0 ? [swapoff()] : []), ...withoutSwapLines(known)];
+  changes: (_, current) => {
+    const masks = swapUnits(current).map((unit) => link(unitPath(unit), '/dev/null', ownershipOf(unitPath(unit))));
+    const isSwapOn = countSwapAreas(current.seen.files.get(swaps)?.toString('latin1') ?? '') > 0;
+    return [...masks, ...(isSwapOn || masks.length > 0 ? [swapoff()] : []), ...commentOutSwapLines(current)];
   },
 };
 
-function withoutSwapLines(known: DiffInput) {
-  const before = known.seen.files.get(fstab);
+function commentOutSwapLines(current: DiffInput) {
+  const before = current.seen.files.get(fstab);
   const lines = (before?.toString('latin1') ?? '').split('\n');
   if (!before || !lines.some(isSwapLine)) return [];
   const after = lines.map((line) => (isSwapLine(line) ? disabledLineMark + line : line)).join('\n');
-  const state = stateOf(known, fstab);
+  const state = stateOf(current, fstab);
   const mode = state.type === 'file' ? state.mode : 0o644;
   return [put(fstab, mode, Buffer.from(after, 'latin1'), ownershipOf(fstab), sha256(before))];
 }

@@ -24,7 +24,7 @@ const harmless = [
 const before = [...conflicting, ...harmless].join('\n');
 const after = [...conflicting.map((line) => `# off for Kubernetes (Barque): ${line}`), ...harmless].join('\n');
 
-test('only lines that give a setting another value become comments, once', async () => {
+test('comments out only the lines that set a conflicting value, once', async () => {
   const { node, context } = reconciling();
   expect(await reconcile([resource], context)).toBe('satisfied');
   node.put(resource.path, before);

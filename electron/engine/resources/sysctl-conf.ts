@@ -12,21 +12,21 @@ const conflicts = ({ settings }: SysctlConfResource, line: string): boolean =>
   });
 
 /** Latin-1 keeps every byte. A link is left alone: writing would replace it with a file. */
-const linesOf = ({ path }: SysctlConfResource, known: DiffInput): string[] =>
-  stateOf(known, path).type === 'file' ? (known.seen.files.get(path)?.toString('latin1').split('\n') ?? []) : [];
+const readLines = ({ path }: SysctlConfResource, current: DiffInput): string[] =>
+  stateOf(current, path).type === 'file' ? (current.seen.files.get(path)?.toString('latin1').split('\n') ?? []) : [];
 
 export const sysctlConf: QuickKind<SysctlConfResource> = {
   wants: ({ path }) => ({ paths: [path], files: [path] }),
-  differences: (resource, known) => {
-    const found = linesOf(resource, known).filter((line) => conflicts(resource, line));
+  differences: (resource, current) => {
+    const found = readLines(resource, current).filter((line) => conflicts(resource, line));
     return differs('conflicting lines', found.length === 0 ? 'none' : String(found.length), 'none');
   },
-  changes: (resource, known) => {
+  changes: (resource, current) => {
     const { path } = resource;
-    const state = stateOf(known, path);
-    const before = known.seen.files.get(path);
+    const state = stateOf(current, path);
+    const before = current.seen.files.get(path);
     if (state.type !== 'file' || before === undefined) return [];
-    const lines = linesOf(resource, known).map((line) => (conflicts(resource, line) ? disabledLineMark + line : line));
+    const lines = readLines(resource, current).map((line) => (conflicts(resource, line) ? disabledLineMark + line : line));
     return [put(path, state.mode, Buffer.from(lines.join('\n'), 'latin1'), ownershipOf(path), sha256(before))];
   },
 };

@@ -2,18 +2,18 @@ import type { SysctlResource } from '../../../shared/plan/resources/sysctl.ts';
 import { sysctl as setSysctl } from '../node/verbs.ts';
 import { differs, type QuickKind } from './kind.ts';
 
-const words = (value: string): string => value.trim().replace(/\s+/g, ' ');
+const normalizeSpaces = (value: string): string => value.trim().replace(/\s+/g, ' ');
 
 /** Compares big integers, because some limits are too large for a number. */
-const isAtLeast = (found: string | undefined, least: string): boolean =>
-  found !== undefined && /^\d{1,20}$/.test(found) && BigInt(found) >= BigInt(least);
+const isAtLeast = (found: string | undefined, minimum: string): boolean =>
+  found !== undefined && /^\d{1,20}$/.test(found) && BigInt(found) >= BigInt(minimum);
 
 export const sysctl: QuickKind<SysctlResource> = {
   wants: ({ key }) => ({ sysctls: [key] }),
-  differences: ({ key, value, atLeast }, { seen }) => {
-    const found = seen.sysctls.get(key);
+  differences: ({ key, value, atLeast }, { seen: observed }) => {
+    const found = observed.sysctls.get(key);
     if (atLeast === true && isAtLeast(found, value)) return [];
-    return differs('value', found ?? 'no such setting', words(value));
+    return differs('value', found ?? 'no such setting', normalizeSpaces(value));
   },
   changes: ({ key, value }) => [setSysctl(key, value)],
 };

@@ -11,49 +11,49 @@ export interface ApiRequest {
   readonly body?: string;
 }
 
-/** Kubernetes' client pings after 30 s of silence, and gives up the connection 15 s later. */
-const silenceMs = 45_000;
-/** For a connection, and for the question where it leads. */
-const connectMs = 2000;
-/** How many connections are opened in search of one API server. */
-const mostTries = 12;
+/** client-go pings a connection that has been idle for 30 s, and closes it 15 s later. */
+const idleTimeoutMs = 45_000;
+/** The timeout for connecting and for identifying the API server behind the connection. */
+const connectTimeoutMs = 2000;
+/** The maximum number of connections opened to reach a specific API server. */
+const maxAttempts = 12;
 
-const versions = z.object({ serverAddressByClientCIDRs: z.array(z.object({ serverAddress: z.string() })) });
+const apiVersions = z.object({ serverAddressByClientCIDRs: z.array(z.object({ serverAddress: z.string() })) });
 
 /**
- * One HTTP/2 connection for all requests, as a kubelet has it: a request that times out does not end it. So it shows whether a load
- * balancer closes the connections of a lost master, which a client with a pool would hide.
+ * Sends all requests over one HTTP/2 connection, like a kubelet: a request timeout does not close it. This shows whether a load
+ * balancer closes the connections to a failed master, which a client with a connection pool would hide.
  */
 export class KeptConnection {
   #session: Promise<ClientHttp2Session> | undefined;
-  #heardAt = 0;
+  #lastResponseAt = 0;
   readonly #closing = new AbortController();
 
-  /** @param servedBy the address of the API server that the first connection should lead to */
+  /** @param servedBy the address of the API server that the first connection should reach */
   constructor(
     private readonly authority: string,
     private readonly open: (signal: AbortSignal) => Promise<TLSSocket>,
     private servedBy?: string,
   ) {}
 
-  /** The status of the answer. @throws the errors of the connection; the signal's reason */
+  /** Returns the response's status code. @throws connection errors; the signal's reason */
   async send(request: ApiRequest, signal: AbortSignal): Promise<number> {
-    const pending = (this.#session ??= this.#aimed());
-    const forget = (): void => {
+    const pending = (this.#session ??= this.#connectToServer());
+    const dropSession = (): void => {
       if (this.#session === pending) this.#session = undefined;
     };
     const session = await pending.catch((error: unknown) => {
-      forget();
+      dropSession();
       throw error;
     });
-    if (Date.now() - this.#heardAt > silenceMs) session.destroy();
+    if (Date.now() - this.#lastResponseAt > idleTimeoutMs) session.destroy();
     if (session.closed || session.destroyed) {
-      forget();
+      dropSession();
       signal.throwIfAborted();
       return this.send(request, signal);
     }
-    const { status } = await exchange(session, request, signal);
-    this.#heardAt = Date.now();
+    const { status } = await roundTrip(session, request, signal);
+    this.#lastResponseAt = Date.now();
     return status;
   }
 
@@ -62,48 +62,49 @@ export class KeptConnection {
     this.#session?.then((session) => session.destroy()).catch(() => undefined);
   }
 
-  async #aimed(): Promise<ClientHttp2Session> {
+  async #connectToServer(): Promise<ClientHttp2Session> {
     const { servedBy } = this;
     this.servedBy = undefined;
-    // they stay open meanwhile, or a load balancer that counts connections would choose the same server again
-    const misled: ClientHttp2Session[] = [];
+    // keep them open until the end, or a least-connections load balancer would pick the same server again
+    const wrongBackends: ClientHttp2Session[] = [];
     try {
       for (;;) {
-        const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(connectMs)]);
+        const signal = AbortSignal.any([this.#closing.signal, AbortSignal.timeout(connectTimeoutMs)]);
         const socket = await this.open(signal);
         const session = connect(`https://${this.authority}`, { createConnection: () => socket }).on('error', () => undefined);
-        misled.push(session);
-        if (servedBy !== undefined && misled.length < mostTries && !(await leadsTo(session, servedBy, signal))) continue;
-        misled.pop();
-        this.#heardAt = Date.now();
+        wrongBackends.push(session);
+        if (servedBy !== undefined && wrongBackends.length < maxAttempts && !(await isServedBy(session, servedBy, signal)))
+          continue;
+        wrongBackends.pop();
+        this.#lastResponseAt = Date.now();
         return session;
       }
     } finally {
-      for (const session of misled) session.destroy();
+      for (const session of wrongBackends) session.destroy();
     }
   }
 }
 
-async function leadsTo(session: ClientHttp2Session, address: string, signal: AbortSignal): Promise<boolean> {
-  const { body } = await exchange(session, { method: 'GET', path: '/api' }, signal);
-  const servers = versions.safeParse(jsonIn(body)).data?.serverAddressByClientCIDRs ?? [];
+async function isServedBy(session: ClientHttp2Session, address: string, signal: AbortSignal): Promise<boolean> {
+  const { body } = await roundTrip(session, { method: 'GET', path: '/api' }, signal);
+  const servers = apiVersions.safeParse(jsonIn(body)).data?.serverAddressByClientCIDRs ?? [];
   return servers.some(({ serverAddress }) => serverAddress.startsWith(`${address}:`));
 }
 
-function exchange(
+function roundTrip(
   session: ClientHttp2Session,
   { method, path, headers, body }: ApiRequest,
   signal: AbortSignal,
 ): Promise<{ readonly status: number; readonly body: string }> {
   return new Promise((resolve, reject) => {
-    const answer = { status: 0, body: '' };
+    const response = { status: 0, body: '' };
     session
       .request({ ':method': method, ':path': path, ...headers }, { signal, endStream: false })
       .setEncoding('utf8')
-      .on('response', (head) => (answer.status = head[':status'] ?? 0))
-      .on('data', (text: string) => (answer.body = (answer.body + text).slice(0, 4096)))
+      .on('response', (responseHeaders) => (response.status = responseHeaders[':status'] ?? 0))
+      .on('data', (text: string) => (response.body = (response.body + text).slice(0, 4096)))
       .on('error', reject)
-      .on('close', () => (answer.status === 0 ? reject(new Error('no answer')) : resolve(answer)))
+      .on('close', () => (response.status === 0 ? reject(new Error('no answer')) : resolve(response)))
       .end(body);
   });
 }

@@ -19,24 +19,24 @@ export interface Monitor {
 }
 
 /**
- * Sends each probe once a period, whether or not earlier requests were answered. The requests go through a node's SSH connection, so
- * they see the cluster as that node does, and nothing is installed for them.
+ * Sends each probe once per period, without waiting for earlier responses. Requests are tunnelled through a node's SSH
+ * connection, so they see the cluster as that node does and need nothing installed.
  */
 export function startMonitor(
-  { probes, periodMs, timeoutMs, from, disturbing }: Monitoring,
-  dialOf: (host: string) => Dial | undefined,
+  { probes, periodMs, timeoutMs, from, disturbing: disruptiveSteps }: Monitoring,
+  dialFor: (host: string) => Dial | undefined,
   admin: SecureContext | undefined,
   observe?: (probe: string, sample: TimedSample) => void,
 ): Monitor {
   const stopped = new AbortController();
-  const tallies = probes.map(({ id, periodMs: own = periodMs }) => new Tally(id, own, Date.now()));
+  const tallies = probes.map(({ id, periodMs: probePeriodMs = periodMs }) => new Tally(id, probePeriodMs, Date.now()));
   let hosts = [...from];
   let probers: (Prober | undefined)[] = [];
   const connect = (): void => {
-    const former = probers;
-    const dial = dialOf(hosts[0] ?? '');
+    const previous = probers;
+    const dial = dialFor(hosts[0] ?? '');
     probers = probes.map((probe) => dial && proberOf(probe, dial, admin));
-    for (const prober of former) prober?.close?.();
+    for (const prober of previous) prober?.close?.();
   };
   const avoid = (host: string): void => {
     if (!hosts.includes(host)) return;
@@ -44,29 +44,29 @@ export function startMonitor(
     hosts = [...hosts.filter((other) => other !== host), host];
     if (wasSending) connect();
   };
-  const sample = async (at: number): Promise<Sample> => {
-    const [prober, [host = '']] = [probers[at], hosts];
+  const sample = async (index: number): Promise<Sample> => {
+    const [prober, [host = '']] = [probers[index], hosts];
     if (prober === undefined) return 'unsent';
     const isOk = await prober.send(AbortSignal.timeout(timeoutMs)).catch((error: unknown) => {
-      if (isOfSender(error) && probers[at] === prober) avoid(host);
+      if (isSenderError(error) && probers[index] === prober) avoid(host);
       return false;
     });
     if (isOk) return 'ok';
-    return probers[at] === prober ? 'failed' : 'unsent';
+    return probers[index] === prober ? 'failed' : 'unsent';
   };
   connect();
-  const timers = probes.map(({ id, periodMs: own = periodMs }, at) => {
+  const timers = probes.map(({ id, periodMs: probePeriodMs = periodMs }, index) => {
     const send = async (sent: number): Promise<void> => {
-      const [one, done] = [await sample(at), Date.now()];
+      const [result, done] = [await sample(index), Date.now()];
       if (stopped.signal.aborted) return;
-      tallies[at]?.add(one, done);
-      if (one !== 'unsent') observe?.(id, { sent, done, isOk: one === 'ok' });
+      tallies[index]?.add(result, done);
+      if (result !== 'unsent') observe?.(id, { sent, done, isOk: result === 'ok' });
     };
-    return setInterval(() => void send(Date.now()), own);
+    return setInterval(() => void send(Date.now()), probePeriodMs);
   });
   return {
     stepStarts: ({ title, host }) => {
-      if (disturbing.includes(title)) avoid(host);
+      if (disruptiveSteps.includes(title)) avoid(host);
     },
     results: () => tallies.map((tally) => tally.result(Date.now())),
     stop: () => {
@@ -77,7 +77,7 @@ export function startMonitor(
   };
 }
 
-const isOfSender = (error: unknown): boolean =>
+const isSenderError = (error: unknown): boolean =>
   error instanceof ProblemError && ['ssh.forwarding-refused', 'ssh.connection-lost'].includes(error.problems[0].code);
 
 const pem = z.base64().transform((text) => Buffer.from(text, 'base64'));
@@ -86,7 +86,9 @@ const kubeconfig = z.object({
   users: z.tuple([z.object({ user: z.object({ 'client-certificate-data': pem, 'client-key-data': pem }) })]),
 });
 
-/** The credentials in a master's admin.conf, which stay in memory. Those of the workspace may be erased or expired. */
+/**
+ * Reads the credentials from a master's admin.conf and holds them in memory only. The workspace's own may be erased or expired.
+ */
 export async function adminCredentials(master: Node, signal: AbortSignal): Promise<SecureContext | undefined> {
   const [file] = await master.ask([read(master.layout.adminConf, 64 * 1024)], signal);
   try {

@@ -22,7 +22,7 @@ async function runWith(daysLeft: number, env: Readonly<Record<string, string>> =
     status,
     contents: [...new Set(await Promise.all(leafFiles.map(read)))],
     restarts: (await read('done')).split('\n').slice(0, -1),
-    told: await read('told'),
+    nodePatch: await read('told'),
     leftovers: all.filter((path) => /\.renewed$|aside$|renewal-begun$|^run\/barque\/renewing/.test(path)),
   };
 }
@@ -30,7 +30,7 @@ async function runWith(daysLeft: number, env: Readonly<Record<string, string>> =
 const untouched = { contents: ['old'], restarts: [], leftovers: [] };
 const renewed = { status: 0, contents: ['new'], restarts: Array(3).fill('restart aside'), leftovers: [] };
 
-describe.skipIf(process.platform !== 'linux')('the renewal on a master', () => {
+describe.skipIf(process.platform !== 'linux')('the certificate auto-renewal script on a master', () => {
   test('covers the certificates of etcd, the API server and the kubeconfigs, but not the kubelet’s', () => {
     expect(leafFiles).toEqual(
       expect.arrayContaining(['/etc/etcd/pki/peer.key', '/etc/kubernetes/pki/apiserver.crt', '/etc/kubernetes/admin.conf']),
@@ -38,10 +38,10 @@ describe.skipIf(process.platform !== 'linux')('the renewal on a master', () => {
     expect(leafFiles.filter((path) => path.startsWith('/var/lib/kubelet'))).toEqual([]);
   });
 
-  test('changes nothing while more than a third of the time is left', async () => {
-    const ended = await runWith(122);
-    expect(ended).toMatchObject({ status: 0, ...untouched });
-    expect(ended.told).toContain('"status":"False"');
+  test('changes nothing while more than a third of the validity period is left', async () => {
+    const result = await runWith(122);
+    expect(result).toMatchObject({ status: 0, ...untouched });
+    expect(result.nodePatch).toContain('"status":"False"');
   });
 
   test('replaces all files, and restarts the control plane while the master releases the VIP', async () => {
@@ -52,17 +52,17 @@ describe.skipIf(process.platform !== 'linux')('the renewal on a master', () => {
     ['another master is not well', { SILENT: '10.0.0.13:6443' }],
     ['another master is not well', { SILENT_LATER: '10.0.0.13:6443' }],
     ['controller-manager.conf could not be renewed', { FAILS: 'scheduler.conf' }],
-  ])('changes nothing, and tells its Node that %s: %j', async (reason, env) => {
-    const ended = await runWith(10, env);
-    expect(ended).toMatchObject({ status: 1, ...untouched });
-    expect(JSON.parse(ended.told)).toMatchObject({
+  ])('changes nothing, and sets a Node condition saying that %s: %j', async (reason, env) => {
+    const result = await runWith(10, env);
+    expect(result).toMatchObject({ status: 1, ...untouched });
+    expect(JSON.parse(result.nodePatch)).toMatchObject({
       status: {
         conditions: [{ type: autoRenewal.condition, status: 'True', message: expect.stringContaining(reason) as unknown }],
       },
     });
   });
 
-  test('finishes what a power cut has interrupted, although the new certificates are not due', async () => {
+  test('finishes a renewal that a power failure interrupted, although the new certificates are not due', async () => {
     for (const path of leafFiles) await put(path.endsWith('.key') ? `${path}.renewed` : path, 'new');
     await put(autoRenewal.begun, '');
     expect(await runWith(365)).toMatchObject(renewed);

@@ -28,7 +28,7 @@ beforeAll(async () => {
 });
 
 /** A master on which sed really runs, so that its output is what a real host would send. */
-function master(files: Readonly<Record<string, string>>): MemoryNode {
+function fakeMaster(files: Readonly<Record<string, string>>): MemoryNode {
   const directory = mkdtempSync(join(tmpdir(), 'barque-inventory-'));
   const node = new MemoryNode();
   const names = Object.keys(files);
@@ -37,19 +37,19 @@ function master(files: Readonly<Record<string, string>>): MemoryNode {
     const path = argv.at(-1) ?? '';
     const i = names.indexOf(path);
     if (i < 0) return { status: 1, errors: `sed: can't read ${path}: No such file or directory` };
-    const [program = '', ...args] = argv;
-    return { status: 0, output: execFileSync(program, [...args.slice(0, -1), join(directory, String(i))], { encoding: 'utf8' }) };
+    const [binary = '', ...args] = argv;
+    return { status: 0, output: execFileSync(binary, [...args.slice(0, -1), join(directory, String(i))], { encoding: 'utf8' }) };
   };
   return node;
 }
 const inventory = (node: MemoryNode) => inventoryOf(spec, pki.certificates, { nodes: new Map([['m1', node]]) }, signal);
-const at = (entries: readonly InventoryEntry[], path: string) =>
+const findEntry = (entries: readonly InventoryEntry[], path: string) =>
   entries.find((entry) => entry.host === 'm1' && entry.path === path);
 
-describe('the list of certificates', () => {
-  test('compares the certificates on a host with the kept ones in one request, and reads no key', async () => {
+describe('the certificate inventory', () => {
+  test("compares a host's certificates with the stored ones in one round trip, and reads no private key", async () => {
     const server = pkiNames.etcdServer('m1');
-    const node = master({
+    const node = fakeMaster({
       '/etc/etcd/pki/server.crt': pki.certificates[server.certificate] ?? '',
       '/etc/etcd/pki/peer.crt': other.certificates[pkiNames.etcdPeer('m1').certificate] ?? '',
       '/etc/kubernetes/admin.conf': pki.secrets[pkiNames.admin.kubeconfig] ?? '',
@@ -67,15 +67,15 @@ describe('the list of certificates', () => {
     expect(node.trips).toHaveLength(1);
     expect(printed.join()).toContain('BEGIN CERTIFICATE');
     expect(printed.join()).not.toMatch(/PRIVATE KEY/);
-    expect(at(entries, '/etc/etcd/pki/server.crt')).toMatchObject({ match: 'same', certificate: { signer: 'etcd' } });
-    expect(at(entries, '/etc/etcd/pki/peer.crt')).toMatchObject({ match: 'other', certificate: { signer: 'unknown' } });
-    expect(at(entries, '/etc/kubernetes/admin.conf')).toMatchObject({
+    expect(findEntry(entries, '/etc/etcd/pki/server.crt')).toMatchObject({ match: 'same', certificate: { signer: 'etcd' } });
+    expect(findEntry(entries, '/etc/etcd/pki/peer.crt')).toMatchObject({ match: 'other', certificate: { signer: 'unknown' } });
+    expect(findEntry(entries, '/etc/kubernetes/admin.conf')).toMatchObject({
       match: 'not-kept',
       certificate: { signer: 'kubernetes', subject: 'O=kubeadm:cluster-admins, CN=kubernetes-admin' },
     });
-    expect(at(entries, '/var/lib/kubelet/pki/kubelet-client-current.pem')).toMatchObject({ match: 'not-kept' });
-    expect(at(entries, '/var/lib/kubelet/pki/kubelet.crt')).toMatchObject({ match: 'unreadable' });
-    expect(at(entries, '/etc/kubernetes/pki/ca.crt')).toMatchObject({ match: 'missing' });
+    expect(findEntry(entries, '/var/lib/kubelet/pki/kubelet-client-current.pem')).toMatchObject({ match: 'not-kept' });
+    expect(findEntry(entries, '/var/lib/kubelet/pki/kubelet.crt')).toMatchObject({ match: 'unreadable' });
+    expect(findEntry(entries, '/etc/kubernetes/pki/ca.crt')).toMatchObject({ match: 'missing' });
   });
 
   test('includes the workspace’s own certificates even if no host answers', async () => {

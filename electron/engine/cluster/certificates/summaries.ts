@@ -7,26 +7,28 @@ import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
 import { certificateIn, describe } from '../../secrets/pki/inspect.ts';
 
 /**
- * The fields of the certificates that a workspace keeps, by name: CAs, those of the cluster's nodes, and those of users. Join credentials are not
- * kept, and those of nodes that have left do not count. @throws {ProblemError} `workspace.broken`
+ * Summarizes the certificates in a workspace: those of the CAs, nodes and users. Join credentials are not stored, and
+ * certificates of removed nodes are skipped.
+ * @throws {ProblemError} `workspace.broken`
  */
 export function summariesOf(spec: ClusterSpec, certificates: Readonly<Record<string, string>>): CertificateSummary[] {
   const leaves = leavesOf(unsurveyed(spec));
   return Object.entries(certificates)
     .filter(
-      ([name]) => leaves.some(({ names }) => names.certificate === name) || isUserCertificate(name) || authorities.test(name),
+      ([name]) =>
+        leaves.some(({ names }) => names.certificate === name) || isUserCertificate(name) || authorityPattern.test(name),
     )
     .map(([name, pem]) => {
       const [leaf, ...others] = leaves.filter((one) => one.names.certificate === name);
       // a certificate on several masters (etcd's client) belongs to no single host
-      return { name, ...(leaf?.on !== undefined && others.length === 0 ? { host: leaf.on.host } : {}), ...said(name, pem) };
+      return { name, ...(leaf?.on !== undefined && others.length === 0 ? { host: leaf.on.host } : {}), ...summarize(name, pem) };
     });
 }
 
-/** CAs, and the anchor of one that a company has signed. */
-const authorities = /^pki\.[a-z-]+-(ca|anchor)\.crt$/;
+/** Matches the CA certificates, and the trust anchor of a CA that a company's CA has signed. */
+const authorityPattern = /^pki\.[a-z-]+-(ca|anchor)\.crt$/;
 
-function said(name: string, pem: string): Omit<CertificateSummary, 'name' | 'host'> {
+function summarize(name: string, pem: string): Omit<CertificateSummary, 'name' | 'host'> {
   try {
     const { subject, issuer, notBefore, notAfter, sans } = describe(pem);
     return {

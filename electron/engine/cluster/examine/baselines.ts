@@ -10,12 +10,13 @@ import { concurrently } from '../../util/concurrently.ts';
 import { trackedAsks, trackedIn } from './tracked-files.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
-/** How long a node may take to store its baseline after a run, in ms. A cancel does not end that. */
-const patience = 15_000;
+/** The timeout for storing a node's baseline after a run. Cancelling the run does not abort it. */
+const storeTimeoutMs = 15_000;
 
 /**
- * Keeps the nodes' baselines in step with a run, whichever files its steps or kubeadm write. A node that cannot store one, for
- * example on a full disk, fails no run: the health check then reports that it has none, or shows the run's files as edits.
+ * Updates the nodes' drift baselines for the files that a run's steps or kubeadm write. A node that cannot store its baseline,
+ * for example on a full disk, does not fail the run: the health check then reports it as missing, or shows the run's files as
+ * edits.
  */
 export class Baselines {
   readonly #site: Site;
@@ -28,29 +29,35 @@ export class Baselines {
     this.#fleet = fleet;
   }
 
-  /** Before the first step. @param changing the hosts that have steps; the others only get a baseline if they lack one */
+  /**
+   * Call before the first step.
+   * @param changing the hosts that have steps; the others only get a baseline if theirs is missing
+   */
   async begin(record: ClusterRecord, changing: ReadonlySet<string>, signal: AbortSignal): Promise<void> {
     const members = this.#site.nodes.filter(({ identity }) => identity !== undefined && record.stage === 'standing');
-    await this.#each(members, (node) => this.#store(node, record, { isStart: changing.has(node.name) }, signal));
+    await this.#forEachNode(members, (node) => this.#store(node, record, { isStart: changing.has(node.name) }, signal));
   }
 
-  /** After the last step, also of a run that failed. @param record as the run leaves it */
+  /**
+   * Call after the last step, even if the run failed.
+   * @param record the record at the end of the run
+   */
   async end(record: ClusterRecord | undefined): Promise<void> {
     if (record?.stage !== 'standing') return;
     const joined = new Set(record.nodes.flatMap((node) => (node.joined ? [node.name] : [])));
     const nodes = this.#site.nodes.filter(
       ({ name, identity }) => joined.has(name) && (this.#atStart.has(name) || identity === undefined),
     );
-    await this.#each(nodes, (node) => {
-      const signal = AbortSignal.timeout(patience * (this.#fleet.nodes.get(node.name)?.pace.factor ?? 1));
-      // all files of a node that has just joined are this run's
+    await this.#forEachNode(nodes, (node) => {
+      const signal = AbortSignal.timeout(storeTimeoutMs * (this.#fleet.nodes.get(node.name)?.pace.factor ?? 1));
+      // this run wrote all files of a node that has just joined
       return this.#store(node, record, { pending: this.#atStart.get(node.name) ?? {} }, signal).catch((error: unknown) => {
         if (!signal.aborted) throw error;
       });
     });
   }
 
-  async #each(nodes: readonly SiteNode[], work: (node: SiteNode) => Promise<void>): Promise<void> {
+  async #forEachNode(nodes: readonly SiteNode[], work: (node: SiteNode) => Promise<void>): Promise<void> {
     await concurrently(nodes, 64, work).catch((error: unknown) => {
       if (!(error instanceof ProblemError)) throw error;
     });
@@ -65,26 +72,26 @@ export class Baselines {
     const host = this.#fleet.nodes.get(node.name);
     if (host === undefined) return;
     const tracked = trackedOn(record, node, isStart ? [this.#site.spec] : []).files;
-    const [mark, ...answers] = await host.ask([read(barqueFiles.mark, 100), ...trackedAsks(tracked)], signal);
-    // a host that was cleaned or reinstalled must get no trace of the cluster
-    if (mark?.toString('utf8').trim() !== this.#site.cluster) return;
+    const [clusterMarker, ...answers] = await host.ask([read(barqueFiles.mark, 100), ...trackedAsks(tracked)], signal);
+    // write nothing to a host that was cleaned or reinstalled
+    if (clusterMarker?.toString('utf8').trim() !== this.#site.cluster) return;
     const { baseline, files } = trackedIn(tracked, answers);
     if (baseline !== undefined && baseline.pending === undefined && !isStart && pending === undefined) return;
     if (isStart) this.#atStart.set(node.name, snapshotOf(files));
     const next = settled({ schema: 'barque-baseline/v1', files: {}, ...baseline, ...(pending && { pending }) }, tracked, files);
-    const fresh = Object.entries(next.files).filter(
+    const withoutText = Object.entries(next.files).filter(
       ([path, { digest, text }]) => digest && text === undefined && files.get(path)?.digest === digest,
     );
     const contents = await host.ask(
-      fresh.map(([path]) => read(path, largestCopy)),
+      withoutText.map(([path]) => read(path, largestCopy)),
       signal,
     );
-    for (const [at, [path, entry]] of fresh.entries()) {
-      const text = contents[at]?.toString('utf8');
+    for (const [index, [path, entry]] of withoutText.entries()) {
+      const text = contents[index]?.toString('utf8');
       if (text !== undefined && sha256(text) === entry.digest) next.files[path] = { ...entry, text };
     }
     const stored: Baseline = { ...next, ...(isStart && { pending: snapshotOf(files) }) };
-    // as a secret it is synced to the disk, and no earlier one is kept
+    // `secret` syncs the file to disk and keeps no backup copy
     await host.ask([put(barqueFiles.baseline, 0o600, Buffer.from(`${JSON.stringify(stored)}\n`), 'secret')], signal);
   }
 }

@@ -15,47 +15,49 @@ import { quickKubectl } from '../health/kubernetes.ts';
 import type { Observation } from '../observe.ts';
 import { inspectNode } from './inspect-node.ts';
 
-type Examined = Pick<Evidence, 'nodes' | 'workloads' | 'endpointAnswers'>;
+type ClusterExamination = Pick<Evidence, 'nodes' | 'workloads' | 'endpointAnswers'>;
 
-/** Asks the nodes and the API what the health check needs beyond an observation. A host whose answer is unusable is left out. */
+/**
+ * Collects what the health check needs beyond an observation, from the nodes and the API. Skips hosts with an unusable response.
+ */
 export async function examine(
   { cluster }: Pick<Workspace, 'cluster'>,
   record: ClusterRecord,
-  look: Observation,
+  observation: Observation,
   fleet: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
-): Promise<Examined> {
+): Promise<ClusterExamination> {
   const { spec } = record;
-  const views = new Map(look.observed.hosts.map((view) => [view.host, view]));
-  const [asked = ''] = answeringMasters(look.observed);
-  const asking = unlessFaulty(askApi(record, asked, fleet, signal));
-  const inspecting = concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<ExaminedNode[]> => {
-    const [host, facts, view] = [fleet.nodes.get(row.name), look.facts.get(row.name), views.get(row.name)];
+  const views = new Map(observation.observed.hosts.map((view) => [view.host, view]));
+  const [masterName = ''] = answeringMasters(observation.observed);
+  const apiQuery = ignoreProblems(queryApi(record, masterName, fleet, signal));
+  const inspections = concurrently(spec.nodes, Math.max(1, fleet.nodes.size), async (row): Promise<ExaminedNode[]> => {
+    const [host, facts, view] = [fleet.nodes.get(row.name), observation.facts.get(row.name), views.get(row.name)];
     const node = facts && siteNode(spec, row, facts, record);
     if (!host || !view || node?.identity === undefined) return [];
-    // two requests at a time would open a second session on it
-    if (row.name === asked) await asking;
+    // concurrent requests would open a second SSH session on this master
+    if (row.name === masterName) await apiQuery;
     const subject = { spec, node, view, tracked: trackedOn(record, node) };
-    return (await unlessFaulty(inspectNode(subject, host, cluster.practice !== true, signal).then((one) => [one]))) ?? [];
+    return (await ignoreProblems(inspectNode(subject, host, cluster.practice !== true, signal).then((one) => [one]))) ?? [];
   });
-  const [nodes, api] = await Promise.all([inspecting, asking]);
+  const [nodes, api] = await Promise.all([inspections, apiQuery]);
   return { nodes: nodes.flat(), workloads: undefined, endpointAnswers: undefined, ...api };
 }
 
-const unlessFaulty = <T>(asking: Promise<T>): Promise<T | undefined> =>
-  asking.catch((error: unknown) => {
+const ignoreProblems = <T>(promise: Promise<T>): Promise<T | undefined> =>
+  promise.catch((error: unknown) => {
     if (error instanceof ProblemError) return undefined;
     throw error;
   });
 
-/** Lists the system's objects through the endpoint, which tests it too; or else at a master's own API server. */
-async function askApi(
+/** Lists the system workloads through the endpoint, which also tests the endpoint. Falls back to a master's own API server. */
+async function queryApi(
   { spec, nodes }: ClusterRecord,
-  asked: string,
+  masterName: string,
   fleet: Pick<Fleet, 'nodes'>,
   signal: AbortSignal,
-): Promise<Omit<Examined, 'nodes'> | undefined> {
-  const [master, identity] = [fleet.nodes.get(asked), nodes.find(({ name }) => name === asked)];
+): Promise<Omit<ClusterExamination, 'nodes'> | undefined> {
+  const [master, identity] = [fleet.nodes.get(masterName), nodes.find(({ name }) => name === masterName)];
   if (master === undefined || identity === undefined) return undefined;
   const list = async (...server: readonly string[]) => {
     const outputs: string[] = [];

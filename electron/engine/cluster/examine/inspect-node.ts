@@ -22,8 +22,8 @@ import { certificateIn } from '../../secrets/pki/inspect.ts';
 type Subject = Omit<inspection.ExaminedNode, 'seen'>;
 
 /**
- * Reads what the health check needs of a node. It takes one round trip, whatever the size of the cluster, and more only
- * if the first shows a symptom.
+ * Reads what the health check needs from a node. This takes one round trip, whatever the cluster's size, and more only if the
+ * first shows a symptom.
  * @param sendsQueries false for simulated hosts, which have no network
  * @throws {ProblemError} as `Node.ask`
  */
@@ -33,35 +33,35 @@ export async function inspectNode(
   sendsQueries: boolean,
   signal: AbortSignal,
 ): Promise<inspection.ExaminedNode> {
-  const [first, resolves] = await Promise.all([
-    firstLook(subject, host, signal),
-    sendsQueries ? dnsAnswers(subject, host, signal) : undefined,
+  const [state, resolves] = await Promise.all([
+    readNodeState(subject, host, signal),
+    sendsQueries ? probeClusterDns(subject, host, signal) : undefined,
   ]);
-  const examined = { ...subject, seen: { ...first, resolves } };
-  const { files, logs } = followUp(examined);
+  const examined = { ...subject, seen: { ...state, resolves } };
+  const { files, logs } = selectFollowUps(examined);
   if (files.length + logs.length === 0) return examined;
-  const texts = await textsOf(host, files, signal);
+  const texts = await readTexts(host, files, signal);
   const tails = await host.ask(
-    logs.map((user) => run(10, inspection.logQuery(user, subject.node))),
+    logs.map((component) => run(10, inspection.logQuery(component, subject.node))),
     signal,
   );
-  const more = {
-    texts: new Map([...first.texts, ...texts]),
-    logs: new Map(logs.map((user, at) => [user, evidenceOf(inspection.logIn(tails[at]?.output ?? ''), 400)])),
+  const details = {
+    texts: new Map([...state.texts, ...texts]),
+    logs: new Map(logs.map((component, index) => [component, evidenceOf(inspection.logIn(tails[index]?.output ?? ''), 400)])),
   };
-  return { ...subject, seen: { ...examined.seen, ...more } };
+  return { ...subject, seen: { ...examined.seen, ...details } };
 }
 
-async function textsOf(host: Node, files: readonly string[], signal: AbortSignal): Promise<[string, string][]> {
+async function readTexts(host: Node, files: readonly string[], signal: AbortSignal): Promise<[string, string][]> {
   // not `read`, which fails for a directory
   const answers = await host.ask(
     files.map((path) => run(10, ['head', '-c', String(largestCopy), path])),
     signal,
   );
-  return files.flatMap((path, at) => (answers[at]?.status === 0 ? [[path, answers[at].output]] : []));
+  return files.flatMap((path, index) => (answers[index]?.status === 0 ? [[path, answers[index].output]] : []));
 }
 
-async function firstLook(
+async function readNodeState(
   { spec, node, tracked }: Subject,
   host: Node,
   signal: AbortSignal,
@@ -71,10 +71,10 @@ async function firstLook(
     .dataDirectories(node)
     .map((path) => inspection.mountUnitOf(mountOf(path, facts.mounts)?.path ?? '/'));
   const markers = [...Object.values(inspection.markers), ...mountUnits, inspection.etcdDatabase(node)];
-  const holding = (how: TrackedFile['certificate']): string[] =>
-    tracked.files.flatMap(({ path, certificate }) => (certificate === how ? [path] : []));
-  const [withKey = ''] = holding('with-key');
-  const small = [
+  const pathsWithCertificate = (format: TrackedFile['certificate']): string[] =>
+    tracked.files.flatMap(({ path, certificate }) => (certificate === format ? [path] : []));
+  const [pemWithKey = ''] = pathsWithCertificate('with-key');
+  const smallFiles = [
     inspection.fstab,
     inspection.hostnameFile,
     ...laterSysctlFiles(facts)
@@ -84,7 +84,7 @@ async function firstLook(
   const endpointName = endpointOf(spec.endpoint).onNodesOnly ? spec.endpoint.address : undefined;
   const searches = [
     // the line with the key stays on the host
-    ...(node.master ? [['grep', '-H', 'client-certificate-data:', ...holding('kubeconfig')]] : []),
+    ...(node.master ? [['grep', '-H', 'client-certificate-data:', ...pathsWithCertificate('kubeconfig')]] : []),
     ...(endpointName === undefined ? [] : [['grep', '-H', `^[^#]* ${endpointName}`, '/etc/hosts']]),
   ];
   const [
@@ -101,7 +101,7 @@ async function firstLook(
     swap,
     mounts,
     address,
-    ...found
+    ...searchOutputs
   ] = await host.ask(
     [
       ...trackedAsks(tracked.files, markers),
@@ -109,8 +109,8 @@ async function firstLook(
       units(tracked.units),
       listing(inspection.runningQuery(node.layout)),
       // one request for all of them, because each costs the host several processes
-      listing(['grep', '-H', '.', ...holding('pem'), ...small]),
-      listing(certificatesQuery(withKey)),
+      listing(['grep', '-H', '.', ...pathsWithCertificate('pem'), ...smallFiles]),
+      listing(certificatesQuery(pemWithKey)),
       modules(wantedModules),
       sysctls(wantedSysctls.map(({ key }) => key)),
       run(swapUnitsQuery.seconds, swapUnitsQuery.argv),
@@ -121,14 +121,14 @@ async function firstLook(
     signal,
   );
   const stored = trackedIn(tracked.files, [baseline, sizes, digests]);
-  const lines = (answer: string, path: string): string[] =>
-    answer.split('\n').flatMap((line) => (line.startsWith(`${path}:`) ? [line.slice(path.length + 1)] : []));
+  const linesOfFile = (grepOutput: string, path: string): string[] =>
+    grepOutput.split('\n').flatMap((line) => (line.startsWith(`${path}:`) ? [line.slice(path.length + 1)] : []));
   const certificates = [
-    ...holding('pem').map((path) => [path, lines(texts, path).join('\n')] as const),
-    [withKey, clientPem] as const,
-    // a kubeconfig that names a file in place of the data is the site's own
-    ...holding('kubeconfig').flatMap((path) =>
-      lines(found.join('\n'), path)
+    ...pathsWithCertificate('pem').map((path) => [path, linesOfFile(texts, path).join('\n')] as const),
+    [pemWithKey, clientPem] as const,
+    // a kubeconfig that refers to a certificate file instead of embedding it is managed by the operator
+    ...pathsWithCertificate('kubeconfig').flatMap((path) =>
+      linesOfFile(searchOutputs.join('\n'), path)
         .slice(0, 1)
         .map((line) => [path, Buffer.from(line.replace(/^.*: */, '').replaceAll('"', ''), 'base64').toString('latin1')] as const),
     ),
@@ -136,24 +136,24 @@ async function firstLook(
   return {
     ...stored,
     manifests: manifests.split('\n').filter((name) => name !== ''),
-    units: new Map(tracked.units.flatMap((unit, at) => (unitStates[at] ? [[unit, unitStates[at]]] : []))),
+    units: new Map(tracked.units.flatMap((unit, index) => (unitStates[index] ? [[unit, unitStates[index]]] : []))),
     running: inspection.runningIn(running, hostname),
-    certificates: new Map(certificates.map(([path, pem]) => [path, endOf(pem)])),
-    texts: new Map(small.map((path) => [path, lines(texts, path).join('\n')])),
+    certificates: new Map(certificates.map(([path, pem]) => [path, parseExpiry(pem)])),
+    texts: new Map(smallFiles.map((path) => [path, linesOfFile(texts, path).join('\n')])),
     logs: new Map(),
-    // without the list of built-in modules, one that has no parameters cannot be seen
-    modulesOff: wantedModules.filter((name, at) => moduleStates[at] === 'missing' && name !== 'nf_conntrack'),
-    sysctlsOff: wantedSysctls.flatMap(({ key, value }, at) =>
-      values[at] === value || (key.includes('ip6') && values[at] === undefined) ? [] : [key],
+    // without the list of built-in modules, a module that has no parameters cannot be detected
+    modulesOff: wantedModules.filter((name, index) => moduleStates[index] === 'missing' && name !== 'nf_conntrack'),
+    sysctlsOff: wantedSysctls.flatMap(({ key, value }, index) =>
+      values[index] === value || (key.includes('ip6') && values[index] === undefined) ? [] : [key],
     ),
     swapUnits: swapUnitsIn(swap),
     mounted: new Set((mounts?.toString('utf8') ?? '').split('\n').flatMap((line) => line.split(' ')[1] ?? [])),
     isAddressDynamic: / dynamic /.test(address.output),
-    knowsEndpoint: endpointName === undefined || lines(found.join('\n'), '/etc/hosts').length > 0,
+    knowsEndpoint: endpointName === undefined || linesOfFile(searchOutputs.join('\n'), '/etc/hosts').length > 0,
   };
 }
 
-function endOf(pem: string): number {
+function parseExpiry(pem: string): number {
   try {
     return Date.parse(certificateIn(pem).validTo);
   } catch {
@@ -161,10 +161,10 @@ function endOf(pem: string): number {
   }
 }
 
-/** The files and logs that explain the symptoms of a node. */
-function followUp(examined: inspection.ExaminedNode): { readonly files: string[]; readonly logs: string[] } {
+/** Selects the files and logs that may explain a node's symptoms. */
+function selectFollowUps(examined: inspection.ExaminedNode): { readonly files: string[]; readonly logs: string[] } {
   const { spec, node, view, tracked, seen } = examined;
-  const isMemberWell =
+  const isEtcdMemberHealthy =
     !node.master ||
     (isServing(view.etcd) &&
       (view.etcd?.members?.length ?? 0) > 1 &&
@@ -173,7 +173,7 @@ function followUp(examined: inspection.ExaminedNode): { readonly files: string[]
     ...strayManifests(node.layout, tracked, seen),
     ...editedFiles(examined).map(({ path }) => path),
     ...(swapSources(examined).length > 0 ? [node.layout.kubeletConfig, node.layout.kubeletFlags] : []),
-    ...(isMemberWell ? [] : [etcdSettingsPath(spec, node.layout), inspection.markers.repair]),
+    ...(isEtcdMemberHealthy ? [] : [etcdSettingsPath(spec, node.layout), inspection.markers.repair]),
   ];
   const logs = [
     ...[...seen.units].flatMap(([unit, status]) => (inspection.isFailing(status) ? [unit] : [])),
@@ -183,14 +183,14 @@ function followUp(examined: inspection.ExaminedNode): { readonly files: string[]
   return { files: [...new Set(files)], logs: [...new Set(logs)] };
 }
 
-/** In ms, for each of two attempts. */
-const dnsPatience = 1500;
+/** The timeout for each of two attempts. */
+const dnsTimeoutMs = 1500;
 
 /**
- * Asks the cluster's DNS Service from the host, which takes kube-proxy, the pod network and CoreDNS. Undefined if sshd forwards no
- * connections, or the host has no route for a Service address.
+ * Queries the cluster's DNS Service from the host, which exercises kube-proxy, the CNI and CoreDNS. Returns undefined if sshd
+ * refuses port forwarding, or the host has no route to a Service address.
  */
-async function dnsAnswers(
+async function probeClusterDns(
   { spec: { network }, node }: Subject,
   { dial, pace }: Node,
   signal: AbortSignal,
@@ -206,7 +206,7 @@ async function dnsAnswers(
   if (!prober) return undefined;
   for (let attempt = 0; attempt < 2; attempt++)
     try {
-      if (await prober.send(AbortSignal.any([signal, AbortSignal.timeout(dnsPatience * pace.factor)]))) return true;
+      if (await prober.send(AbortSignal.any([signal, AbortSignal.timeout(dnsTimeoutMs * pace.factor)]))) return true;
     } catch (error) {
       signal.throwIfAborted();
       if (error instanceof ProblemError && ['ssh.forwarding-refused', 'ssh.connection-lost'].includes(error.problems[0].code))

@@ -7,36 +7,36 @@ import { concurrently } from '../../util/concurrently.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
 
 /**
- * Every certificate on these hosts is valid for as long as the spec says. The kubelet of the first master replaces the one that
- * kubeadm gave it soon after its start, so this can take a moment.
+ * Checks that every certificate on these hosts has the validity period in the spec. This can take a moment: the first master's
+ * kubelet replaces its certificate from kubeadm soon after it starts.
  */
 export const certificateValidity =
   (nodes: Nodes, { places }: Extract<HealthCheck, { name: 'certificate-validity' }>): HealthProbe =>
   async (signal) => {
     const found = await concurrently([...nodes], Math.max(1, nodes.size), async ([host, node]) => {
-      const here = places.filter((place) => place.host === host);
-      return wrongOf(here, await readPlaces(node, here, signal));
+      const hostPlaces = places.filter((place) => place.host === host);
+      return findMismatches(hostPlaces, await readPlaces(node, hostPlaces, signal));
     });
     return bounded(found.flat());
   };
 
-/** The certificates of a host that are not there or not valid as long as they should be. */
-function wrongOf(places: readonly CertificatePlace[], texts: readonly (string | undefined)[]): string[] {
-  const certificates = texts.map(certificateIn);
+/** Reports a host's certificates that are missing or have the wrong validity period. */
+function findMismatches(places: readonly CertificatePlace[], texts: readonly (string | undefined)[]): string[] {
+  const certificates = texts.map(tryParsePem);
   const authorities = certificates.flatMap((one) => (one?.ca === true ? [one] : []));
   return places.flatMap(({ host, path, days }, i) => {
     const certificate = certificates[i];
-    const about = `${host} ${path}`;
-    if (certificate === undefined) return [unmet('no-certificate', about)];
+    const location = `${host} ${path}`;
+    if (certificate === undefined) return [unmet('no-certificate', location)];
     const signer = authorities.find((one) => one !== certificate && certificate.checkIssued(one));
     const length = lengthOf(timesOf(certificate), days, signer && timesOf(signer));
     return length === 'as-specified'
       ? []
-      : [unmet('certificate-validity', `${about} ${timesOf(certificate).notAfter.slice(0, 10)}`)];
+      : [unmet('certificate-validity', `${location} ${timesOf(certificate).notAfter.slice(0, 10)}`)];
   });
 }
 
-function certificateIn(pem: string | undefined): X509Certificate | undefined {
+function tryParsePem(pem: string | undefined): X509Certificate | undefined {
   try {
     return pem === undefined ? undefined : new X509Certificate(pem);
   } catch {

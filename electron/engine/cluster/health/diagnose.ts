@@ -14,22 +14,22 @@ import { evidenceOf } from '../../ssh/evidence.ts';
 import { quickKubectl } from './kubernetes.ts';
 import type { Nodes } from './probe.ts';
 
-/** The maximum number of nodes whose logs are read. */
-const ASKED = 3;
-/** How many lines of the answers are searched, and how many of the last ones are shown. */
-const LOOKED_AT = 2000;
-const SHOWN = 12;
+/** The maximum number of nodes or pods whose logs are read. */
+const MAX_LOGS = 3;
+/** How many lines of output are searched, and how many of the last ones are shown. */
+const SEARCHED_LINES = 2000;
+const SHOWN_LINES = 12;
 
-/** Collects the reasons why a test fails, in the words of the cluster and its hosts: lines for a problem's evidence. */
+/** Collects output from the cluster and its hosts that explains a failed health check, as lines for a problem's evidence. */
 export type Diagnose = (unmet: readonly string[], signal: AbortSignal) => Promise<readonly string[]>;
 
-/** Why nodes are not Ready: their conditions, and known causes in the logs of their kubelets. */
+/** Explains why nodes are not Ready, from their conditions and from known causes in their kubelets' logs. */
 export const diagnoseNodes =
   (master: Node, nodes: Nodes): Diagnose =>
   async (unmet, signal) => {
-    const [said] = await master.ask([run(10, quickKubectl(master.layout, ...nodeReasonsQuery))], signal);
-    const conditions = reasonsOf(evidenceOf(said.output, LOOKED_AT), unmet);
-    const journal = ({ layout }: Node): string[] => [
+    const [result] = await master.ask([run(10, quickKubectl(master.layout, ...nodeReasonsQuery))], signal);
+    const conditions = reasonsOf(evidenceOf(result.output, SEARCHED_LINES), unmet);
+    const journalCommand = ({ layout }: Node): string[] => [
       'journalctl',
       '--unit',
       layout.kubeletUnit,
@@ -42,47 +42,50 @@ export const diagnoseNodes =
       'cat',
     ];
     const logs = await Promise.all(
-      unmet.slice(0, ASKED).map(async (name) => {
-        // a host that is off cannot be asked; the cluster's own answer says that it is off
+      unmet.slice(0, MAX_LOGS).map(async (name) => {
+        // a host that is down cannot be queried; its Node condition already reports that
         const node = nodes.get(name);
-        const answers = await node?.ask([run(10, journal(node))], signal).catch(() => undefined);
-        const log = evidenceOf(answers?.[0].output ?? '', LOOKED_AT);
-        const reports = conditions.some((line) => line.startsWith(`${name}: KubeletNotReady`));
-        return causesIn(reports ? sinceKubeletStart(log) : log)
+        const answers = await node?.ask([run(10, journalCommand(node))], signal).catch(() => undefined);
+        const log = evidenceOf(answers?.[0].output ?? '', SEARCHED_LINES);
+        const isKubeletReporting = conditions.some((line) => line.startsWith(`${name}: KubeletNotReady`));
+        return causesIn(isKubeletReporting ? sinceKubeletStart(log) : log)
           .slice(0, 2)
           .map(({ line }) => line);
       }),
     );
-    return [...logs.flat(), ...diagnosticLines(conditions, SHOWN)];
+    return [...logs.flat(), ...diagnosticLines(conditions, SHOWN_LINES)];
   };
 
-/** Why pods are not Ready: what they wait for, the warnings of the cluster, and the last output of their containers. */
+/** Explains why pods are not Ready, from their waiting reasons, warning events and latest container logs. */
 export const diagnosePods =
   (master: Node, namespaces: readonly string[]): Diagnose =>
   async (unmet, signal) => {
     const names = unmet.filter((name) => /^[a-z0-9][a-z0-9.-]*$/.test(name));
-    const said = await master.ask(
+    const results = await master.ask(
       namespaces
         .flatMap((namespace) => [podReasonsQuery(namespace), warningsQuery(namespace)])
         .map((query) => run(10, quickKubectl(master.layout, ...query))),
       signal,
     );
-    const printed = await master.ask(
+    const logs = await master.ask(
       names
-        .slice(0, ASKED)
+        .slice(0, MAX_LOGS)
         .flatMap((name) =>
           namespaces.flatMap((namespace) =>
-            [['--previous'], []].map((of) =>
-              run(10, quickKubectl(master.layout, '-n', namespace, 'logs', `pod/${name}`, '--all-containers', '--tail=5', ...of)),
+            [['--previous'], []].map((flags) =>
+              run(
+                10,
+                quickKubectl(master.layout, '-n', namespace, 'logs', `pod/${name}`, '--all-containers', '--tail=5', ...flags),
+              ),
             ),
           ),
         ),
       signal,
     );
-    const linesOf = (at: number) => reasonsOf(evidenceOf(said[at]?.output ?? '', LOOKED_AT), names);
+    const reasonLines = (index: number) => reasonsOf(evidenceOf(results[index]?.output ?? '', SEARCHED_LINES), names);
     const reasons = namespaces.flatMap((_, i) => {
-      const states = linesOf(2 * i);
-      return [...states, ...currentWarnings(linesOf(2 * i + 1), states)];
+      const states = reasonLines(2 * i);
+      return [...states, ...currentWarnings(reasonLines(2 * i + 1), states)];
     });
-    return [...printed.flatMap(({ output }) => evidenceOf(output, 5)), ...diagnosticLines(reasons, SHOWN)];
+    return [...logs.flatMap(({ output }) => evidenceOf(output, 5)), ...diagnosticLines(reasons, SHOWN_LINES)];
   };

@@ -5,19 +5,21 @@ import { run } from '../../node/verbs.ts';
 import { idsQuery, runningOf, startsQuery } from '../../resources/running-containers.ts';
 import type { HealthProbe } from './probe.ts';
 
-/** Tests that these static pods no longer run on this host. */
+/** Checks that these static pods no longer run on this host. */
 export const podsStopped =
   (node: Node, { node: name, components }: Extract<HealthCheck, { name: 'ended' }>): HealthProbe =>
   async (signal) => {
-    const ids = components.map((one) =>
-      idsQuery(node.layout, { namespace: 'kube-system', pod: `${one}-${name}`, container: one }),
+    const ids = components.map((component) =>
+      idsQuery(node.layout, { namespace: 'kube-system', pod: `${component}-${name}`, container: component }),
     );
     const answers = await node.ask(
       [...ids, startsQuery(node.layout)].map(({ seconds, argv }) => run(seconds, argv)),
       signal,
     );
     const starts = answers.at(-1);
-    // `find` ends with 1 where nothing has run since the host started; without an answer it is unknown whether they run
+    // `find` exits with 1 if no container has run since boot; after any other failure it is unknown whether they run
     if (answers.some(({ status }, i) => status > (i < ids.length ? 0 : 1))) return [unmet('no-answer', 'containerd')];
-    return components.filter((_, i) => runningOf(answers[i], starts).length > 0).map((one) => unmet('still-runs', one));
+    return components
+      .filter((_, i) => runningOf(answers[i], starts).length > 0)
+      .map((component) => unmet('still-runs', component));
   };

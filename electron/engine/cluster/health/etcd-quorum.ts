@@ -6,21 +6,30 @@ import type { Node } from '../../node/node.ts';
 import { run } from '../../node/verbs.ts';
 import { membershipNow } from '../../resources/etcd-member.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
+import { etcdHashQuery, hashUnmet } from '../../../../shared/cluster/health/etcd-hash.ts';
 
-/** All members are there and healthy. */
+/** Checks that all etcd members are present and healthy. */
 export const etcdQuorum =
   (node: Node, { members, pki, despiteNospace }: Extract<HealthCheck, { name: 'etcd-quorum' }>): HealthProbe =>
-  async (signal, saw) => {
+  async (signal, report) => {
     const [answer] = await node.ask([run(10, [node.layout.etcdctl, ...etcdHealthQuery(pki)])], signal);
-    saw?.((etcdMembers(answer.output) ?? []).map(({ endpoint, health }) => `${endpoint} health=${String(health)}`).join(', '));
+    report?.((etcdMembers(answer.output) ?? []).map(({ endpoint, health }) => `${endpoint} health=${String(health)}`).join(', '));
     return etcdUnmet(answer.output, members, despiteNospace);
   };
 
-/** Tests that every voter is there, and that no other member is joining. */
+/** Checks that etcd can accept a new member: every voting member is reachable, and no other member is joining. */
 export const etcdTakesMember =
-  (nodes: Nodes, { asked, member, pki }: Extract<HealthCheck, { name: 'etcd-takes-member' }>): HealthProbe =>
+  (nodes: Nodes, { asked: masterName, member, pki }: Extract<HealthCheck, { name: 'etcd-takes-member' }>): HealthProbe =>
   async (signal) => {
-    const on = nodes.get(asked);
-    const membership = on && (await membershipNow(on, pki, signal));
+    const master = nodes.get(masterName);
+    const membership = master && (await membershipNow(master, pki, signal));
     return membership ? obstaclesToNewMember(membership, member.address) : [unmet('etcd-silent')];
+  };
+
+/** Checks that all etcd members have the same data. */
+export const etcdAgrees =
+  (node: Node, { pki }: Extract<HealthCheck, { name: 'etcd-agrees' }>): HealthProbe =>
+  async (signal) => {
+    const [answer] = await node.ask([run(30, [node.layout.etcdctl, ...etcdHashQuery(pki)])], signal);
+    return hashUnmet(answer.output);
   };

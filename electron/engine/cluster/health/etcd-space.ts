@@ -9,8 +9,8 @@ import { run } from '../../node/verbs.ts';
 import { evidenceOf } from '../../ssh/evidence.ts';
 import type { HealthProbe } from './probe.ts';
 
-/** The databases of the members that `query` asks; undefined unless all of them answer. */
-async function databasesOf(node: Node, query: readonly string[], signal: AbortSignal): Promise<EtcdDatabase[] | undefined> {
+/** Returns the database status of the members that `query` addresses; undefined unless all of them respond. */
+async function queryDatabases(node: Node, query: readonly string[], signal: AbortSignal): Promise<EtcdDatabase[] | undefined> {
   const [answer] = await node.ask([run(20, [node.layout.etcdctl, ...query])], signal);
   return answer.status === 0 ? etcdDatabases(answer.output) : undefined;
 }
@@ -19,16 +19,16 @@ const isFull = (databases: readonly EtcdDatabase[]): boolean => databases.some((
 
 /** Whether the member on this host reports NOSPACE. */
 export const hasNospace = async (node: Node, pki: EtcdClientPki, signal: AbortSignal): Promise<boolean> =>
-  isFull((await databasesOf(node, etcdOwnStatusQuery(pki), signal)) ?? []);
+  isFull((await queryDatabases(node, etcdOwnStatusQuery(pki), signal)) ?? []);
 
 /**
- * Compacts etcd up to its present revision. Each member frees the space in its own time. A physical compaction returns when the member
- * that was asked has done so, also if it refuses the revision as compacted already: so the request is repeated to wait for it.
+ * Compacts etcd up to its current revision. Each member frees the space at its own pace. A physical compaction returns once the
+ * addressed member has finished, even if it rejects the revision as already compacted, so the request is repeated to wait for it.
  */
 export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<HealthCheck, { name: 'etcd-compacted' }>): HealthProbe {
   let revision: string | undefined;
   return async (signal) => {
-    const databases = await databasesOf(node, etcdStatusQuery(pki), signal);
+    const databases = await queryDatabases(node, etcdStatusQuery(pki), signal);
     if (databases === undefined) return [unmet('etcd-silent')];
     if (onlyIfNospace && !isFull(databases)) return [];
     revision ??= databases[0]?.revision ?? '0';
@@ -46,14 +46,14 @@ export function etcdCompacted(node: Node, { pki, onlyIfNospace }: Extract<Health
 /** Disarms NOSPACE. @throws {ProblemError} `etcd.still-full` if the next write would raise it again */
 export const etcdDisarmed =
   (node: Node, { pki, quota }: Extract<HealthCheck, { name: 'etcd-disarmed' }>): HealthProbe =>
-  async (signal, saw) => {
-    const databases = await databasesOf(node, etcdStatusQuery(pki), signal);
+  async (signal, report) => {
+    const databases = await queryDatabases(node, etcdStatusQuery(pki), signal);
     if (databases === undefined) return [unmet('etcd-silent')];
-    // `alarm disarm` would silence this one too
+    // `alarm disarm` would clear this alarm too
     if (databases.some(({ alarms }) => alarms.includes('CORRUPT'))) return [unmet('etcd-alarm', 'CORRUPT')];
     const size = Math.max(...databases.map((database) => database.size));
     if (quota !== undefined && !fitsQuota(size, quota)) throw new ProblemError(problem('etcd.still-full', { size, quota }));
-    saw?.(databases.map((database) => `${database.endpoint} dbSize=${database.size}`).join(', '));
+    report?.(databases.map((database) => `${database.endpoint} dbSize=${database.size}`).join(', '));
     if (!isFull(databases)) return [];
     await node.ask([run(10, [node.layout.etcdctl, ...etcdctl(pki), 'alarm', 'disarm'])], signal);
     return [unmet('etcd-alarm', 'NOSPACE')];

@@ -9,22 +9,23 @@ import { tasksQuery } from '../../resources/running-containers.ts';
 import type { Nodes } from './probe.ts';
 import { ctr } from '../../../../shared/model/host-layout.ts';
 
-// After a shutdown or a restore the API shows nodes and pods as they were before, until their kubelets report. The hosts tell which is which.
+// After a shutdown or a restore, the API shows stale node and pod status until the kubelets report. Only the hosts can show
+// whether a status is current.
 
-/** How many hosts are asked at the same time. */
-const AT_ONCE = 64;
+/** How many hosts are queried concurrently. */
+const CONCURRENCY = 64;
 
-/** When the kubelet of a host started, and the time there; undefined if it does not run, or the host does not tell. */
+/** The kubelet's start time and the host's clock; undefined if the kubelet is not running or either cannot be read. */
 type KubeletTimes = Pick<KubeletSample, 'started' | 'now'> | undefined;
 
-async function kubeletTimes(node: Node | undefined, signal: AbortSignal): Promise<KubeletTimes> {
+async function readKubeletTimes(node: Node | undefined, signal: AbortSignal): Promise<KubeletTimes> {
   if (!node) return undefined;
   const [[unit], clock] = await node.ask([units([node.layout.kubeletUnit]), run(10, ['date', '+%s'])], signal);
   const now = Number.parseInt(clock.output, 10);
   return unit?.active !== 'active' || unit.since === undefined || Number.isNaN(now) ? undefined : { started: unit.since, now };
 }
 
-/** Follows the kubelets of these hosts until each has reported since it started. */
+/** Tracks the kubelets of these hosts until each has sent a heartbeat since it started. */
 export class KubeletReports {
   #pending: readonly HealthCheckHost[];
   readonly #nodes: Nodes;
@@ -35,15 +36,15 @@ export class KubeletReports {
     this.#nodes = nodes;
   }
 
-  /** Asks the hosts whose kubelets have not reported yet. */
+  /** Queries the hosts whose kubelets have not reported yet. */
   async ask(signal: AbortSignal): Promise<ReadonlyMap<string, KubeletTimes>> {
-    const timesOf = async ({ name }: HealthCheckHost) => [name, await kubeletTimes(this.#nodes.get(name), signal)] as const;
-    return new Map(await concurrently(this.#pending, AT_ONCE, timesOf));
+    const readTimes = async ({ name }: HealthCheckHost) => [name, await readKubeletTimes(this.#nodes.get(name), signal)] as const;
+    return new Map(await concurrently(this.#pending, CONCURRENCY, readTimes));
   }
 
-  /** Why it still waits, given what `ask` returned and an answer to `nodesQuery`. */
-  missing(kubelets: ReadonlyMap<string, KubeletTimes>, answer: string): string[] {
-    const heartbeats = heartbeatsOf(answer);
+  /** Returns a reason for each kubelet that has not reported, given the kubelet times and the output of `nodesQuery`. */
+  missing(kubelets: ReadonlyMap<string, KubeletTimes>, nodesOutput: string): string[] {
+    const heartbeats = heartbeatsOf(nodesOutput);
     this.#pending = this.#pending.filter(({ name, hostname }) => {
       const times = kubelets.get(name);
       if (times === undefined) return true;
@@ -60,29 +61,29 @@ export class KubeletReports {
   }
 }
 
-/** The ids of the containers that run on a host; none if it does not tell. */
-async function runningOn(node: Node | undefined, signal: AbortSignal): Promise<ReadonlySet<string>> {
+/** Lists the ids of the running containers on a host; empty if they cannot be listed. */
+async function listRunningIds(node: Node | undefined, signal: AbortSignal): Promise<ReadonlySet<string>> {
   if (!node) return new Set();
   const { seconds, argv } = tasksQuery(node.layout);
   const [found] = await node.ask([run(seconds, argv)], signal);
-  // slower, but it also knows them if the site has moved containerd's state
+  // `ctr` is slower, but also works if containerd's state directory was moved
   const [{ output }] =
     found.status === 0 ? [found] : await node.ask([run(15, ctr(node.layout, 'tasks', 'ls', '--quiet'))], signal);
   return new Set(output.match(/[0-9a-f]{64}$/gm));
 }
 
-/** Names the pods whose status is about containers that no longer run. One that has outlived its kubelet's restart is not among them. */
+/** Finds the pods whose status refers to containers that no longer run. A pod that survived a kubelet restart is not stale. */
 export async function stalePods(
   pods: readonly ReadyPod[],
   hosts: readonly HealthCheckHost[],
   nodes: Nodes,
   signal: AbortSignal,
 ): Promise<string[]> {
-  const stale = await concurrently(hosts, AT_ONCE, async ({ name, hostname }) => {
-    const own = pods.filter(({ node, containers }) => node === hostname && containers.length > 0);
-    if (own.length === 0) return [];
-    const running = await runningOn(nodes.get(name), signal);
-    return own.filter(({ containers }) => !containers.every((id) => running.has(id)));
+  const stale = await concurrently(hosts, CONCURRENCY, async ({ name, hostname }) => {
+    const hostPods = pods.filter(({ node, containers }) => node === hostname && containers.length > 0);
+    if (hostPods.length === 0) return [];
+    const running = await listRunningIds(nodes.get(name), signal);
+    return hostPods.filter(({ containers }) => !containers.every((id) => running.has(id)));
   });
   return bounded(stale.flat().map(({ name }) => unmet('stale-status', name)));
 }

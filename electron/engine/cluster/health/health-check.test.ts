@@ -12,8 +12,8 @@ class WithoutPauses extends Pace {
   }
 }
 
-/** Waits with a limit of 240 s for 30 pods, of which so many are Ready after each minute. */
-async function awaited(readyAfter: (minutes: number) => number, factor = 1) {
+/** Waits for 30 pods with a timeout of 240 s. `readyAfter` returns how many are Ready after each minute. */
+async function waitForPods(readyAfter: (minutes: number) => number, factor = 1) {
   const { node, context, events } = reconciling();
   node.pace = new WithoutPauses(factor);
   let minutes = 0;
@@ -31,8 +31,8 @@ async function awaited(readyAfter: (minutes: number) => number, factor = 1) {
   return { end, minutes, events };
 }
 
-test('waiting goes on past the limit while pods become Ready, and says for which', async () => {
-  const { end, minutes, events } = await awaited((minutes) => 27 + Math.floor(minutes / 3));
+test('a health check continues past its timeout while pods become Ready, and reports the pending ones', async () => {
+  const { end, minutes, events } = await waitForPods((minutes) => 27 + Math.floor(minutes / 3));
   expect([end, minutes]).toEqual(['none', 9]);
   expect(events.flatMap((event) => (event.type === 'step-waiting' ? [event.what] : []))).toEqual([
     'p27\np28\np29',
@@ -41,18 +41,18 @@ test('waiting goes on past the limit while pods become Ready, and says for which
   ]);
 });
 
-test('waiting ends at the limit if nothing advances', async () => {
-  expect(await awaited(() => 29)).toMatchObject({ end: { code: 'proof.failed', params: { seconds: 240 } }, minutes: 4 });
+test('a health check fails at its timeout if there is no progress', async () => {
+  expect(await waitForPods(() => 29)).toMatchObject({ end: { code: 'proof.failed', params: { seconds: 240 } }, minutes: 4 });
 });
 
-test('a pod that is Ready and not Ready in turn is no advance', async () => {
-  expect(await awaited((minutes) => 28 + (minutes % 2))).toMatchObject({ end: { code: 'proof.failed' }, minutes: 6 });
+test('a pod that flaps between Ready and not Ready does not count as progress', async () => {
+  expect(await waitForPods((minutes) => 28 + (minutes % 2))).toMatchObject({ end: { code: 'proof.failed' }, minutes: 6 });
 });
 
-test('waiting ends after four times the limit, whatever advances', async () => {
-  expect(await awaited((minutes) => minutes)).toMatchObject({ end: { code: 'proof.failed' }, minutes: 16 });
+test('a health check fails after four times its timeout, even with progress', async () => {
+  expect(await waitForPods((minutes) => minutes)).toMatchObject({ end: { code: 'proof.failed' }, minutes: 16 });
 });
 
-test("the operator's factor multiplies the limit", async () => {
-  expect(await awaited(() => 29, 3)).toMatchObject({ end: { params: { seconds: 720 } }, minutes: 12 });
+test('the slow-host factor multiplies the timeout', async () => {
+  expect(await waitForPods(() => 29, 3)).toMatchObject({ end: { params: { seconds: 720 } }, minutes: 12 });
 });

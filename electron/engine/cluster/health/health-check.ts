@@ -6,12 +6,11 @@ import { Deadline } from '../../node/deadline.ts';
 import type { Node } from '../../node/node.ts';
 import type { ResourceContext } from '../../resources/context.ts';
 import { podsStopped } from './ended.ts';
-import { etcdAgrees } from './etcd-agrees.ts';
 import { etcdCompacted, etcdDisarmed, hasNospace } from './etcd-space.ts';
 import { certificateValidity } from './certificate-validity.ts';
 import { serversReady, isEtcdFollower, servesCertificate, vipReleased } from './maintenance.ts';
 import type { HealthProbe, Nodes } from './probe.ts';
-import { etcdQuorum, etcdTakesMember } from './etcd-quorum.ts';
+import { etcdAgrees, etcdQuorum, etcdTakesMember } from './etcd-quorum.ts';
 import { dnsRolledOut, dnsSettled, dnsSpread, nodesReady, rolledOut, systemPodsReady } from './kubernetes.ts';
 import { podNetwork } from './pod-network.ts';
 import { snapshotServes } from './snapshot-serves.ts';
@@ -20,18 +19,18 @@ import { type Diagnose, diagnoseNodes, diagnosePods } from './diagnose.ts';
 import { workloadsAvailable } from './workloads.ts';
 import { lvsPool } from '../lvs/pool.ts';
 
-const pauseMs = 500;
+const pollIntervalMs = 500;
 
-/** How a health check is made. */
+/** The implementation of a health check. */
 interface HealthCheckRunner {
   readonly look: HealthProbe;
-  /** Tells more of what is wrong, once it is given up. */
+  /** Collects diagnostics after the timeout. */
   readonly why?: Diagnose;
-  /** Cleans up when no more looks are taken. */
+  /** Cleans up after the last attempt. */
   readonly done?: (signal: AbortSignal) => Promise<void>;
 }
 
-/** How a health check is made from its host. */
+/** Creates the implementation of a health check that runs on `node`. */
 export function healthProbeOf(healthCheck: HealthCheck, node: Node, nodes: Nodes): HealthCheckRunner {
   switch (healthCheck.name) {
     case 'etcd-quorum':
@@ -85,47 +84,47 @@ export function healthProbeOf(healthCheck: HealthCheck, node: Node, nodes: Nodes
 }
 
 /**
- * Repeats the check until the test passes, for as long as something advances.
- * @throws {ProblemError} `healthCheck.failed` with the remaining reasons after the time limit
+ * Polls a health check until it passes. Progress extends the timeout.
+ * @throws {ProblemError} `proof.failed` with the remaining reasons after the timeout
  */
 export async function runHealthCheck(resource: HealthCheckResource, context: ResourceContext, nodes: Nodes): Promise<void> {
-  const { proof, timeoutSeconds, unlessNospace } = resource;
+  const { proof: check, timeoutSeconds, unlessNospace } = resource;
   const { node, signal, emit } = context;
-  const { look, why, done } = healthProbeOf(proof, node, nodes);
+  const { look: probe, why: diagnose, done: cleanUp } = healthProbeOf(check, node, nodes);
   const deadline = new Deadline(timeoutSeconds, node, ...nodes.values());
   try {
-    for (let told = ''; ;) {
-      const seen: string[] = [];
-      const unmet = await look(signal, (line) => seen.push(line));
+    for (let lastReported = ''; ;) {
+      const observations: string[] = [];
+      const unmet = await probe(signal, (line) => observations.push(line));
       if (unmet.length === 0) {
-        for (const line of seen) emit({ type: 'step-output', line });
+        for (const line of observations) emit({ type: 'step-output', line });
         return;
       }
       if (unlessNospace && (await hasNospace(node, unlessNospace, signal))) return;
       const what = waitingFor(unmet);
-      if (what !== told) emit({ type: 'step-waiting', what });
-      told = what;
-      deadline.reached([...unmet, ...seen].join());
+      if (what !== lastReported) emit({ type: 'step-waiting', what });
+      lastReported = what;
+      deadline.reached([...unmet, ...observations].join());
       if (deadline.passed) {
-        // a cluster that cannot tell why is no other failure
-        const evidence = await why?.(unmet, signal).catch(() => []);
+        // failing diagnostics must not hide the original failure
+        const evidence = await diagnose?.(unmet, signal).catch(() => []);
         signal.throwIfAborted();
-        if (proof.name === 'workloads-available') {
-          const params = { node: proof.node, amiss: unmet, seconds: deadline.seconds };
+        if (check.name === 'workloads-available') {
+          const params = { node: check.node, amiss: unmet, seconds: deadline.seconds };
           throw new ProblemError(problem('node.workloads-unavailable', params, { host: node.host, evidence }));
         }
-        const params = { proof: proof.name, amiss: unmet, seconds: deadline.seconds, ...suspectedVxlan(proof, unmet) };
+        const params = { proof: check.name, amiss: unmet, seconds: deadline.seconds, ...suspectedVxlan(check, unmet) };
         throw new ProblemError(problem('proof.failed', params, { host: node.host, evidence }));
       }
-      await sleep(node.pace.pauseMs(pauseMs), undefined, { signal });
+      await sleep(node.pace.pauseMs(pollIntervalMs), undefined, { signal });
     }
   } finally {
     // also after a failure; a cancelled run does not wait for it
-    if (!signal.aborted) await done?.(signal);
+    if (!signal.aborted) await cleanUp?.(signal);
   }
 }
 
-/** VXLAN is suspected only if the pods run, and do not reach each other. */
+/** VXLAN is suspected only if the pods run but cannot reach each other. */
 const suspectedVxlan = (healthCheck: HealthCheck, unmet: readonly string[]): { vxlanPort?: number } =>
   healthCheck.name === 'pod-network' && healthCheck.vxlanPort !== undefined && unmet.some((one) => one.startsWith('unreached: '))
     ? { vxlanPort: healthCheck.vxlanPort }

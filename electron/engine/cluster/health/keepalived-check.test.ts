@@ -13,17 +13,17 @@ import { sample } from '../../../../shared/templates/sample.fixture.ts';
 type Server = 'api' | 'haproxy';
 
 let dir: string;
-/** The process groups of the checks, in which their pollers stay. */
+/** The checks' process groups, which also contain their background pollers. */
 let groups: number[];
 beforeEach(async () => {
   dir = await mkdtemp(join(tmpdir(), 'barque-check-'));
   groups = [];
   await writeCheck();
-  await uptime('100.00');
-  await program('date', 'echo 1000');
-  await program('sleep', ':');
-  // it prints the lines that a test adds to the server's file
-  await program(
+  await setUptime('100.00');
+  await fakeBinary('date', 'echo 1000');
+  await fakeBinary('sleep', ':');
+  // the fake curl prints the lines that a test appends to the server's file
+  await fakeBinary(
     'curl',
     `case $* in *--version*) exit 0 ;; *--unix-socket*) of=haproxy ;; *) of=api ;; esac
 echo $of >>${dir}/started
@@ -32,11 +32,11 @@ exec tail -n +1 -s 0.01 -f ${dir}/$of.answers`,
   for (const server of ['api', 'haproxy']) await writeFile(join(dir, `${server}.answers`), '');
 });
 afterEach(async () => {
-  endPollers();
+  killPollers();
   await rm(dir, { recursive: true, maxRetries: 5 });
 });
 
-function endPollers(): void {
+function killPollers(): void {
   for (const group of groups.splice(0))
     try {
       process.kill(-group, 'SIGKILL');
@@ -52,10 +52,10 @@ const writeCheck = (haproxy?: HealthPage) =>
       .replaceAll('/run/barque/keepalived', dir)
       .replaceAll('/proc/uptime', join(dir, 'uptime')),
   );
-const program = (name: string, does: string) => writeFile(join(dir, name), `#!/bin/sh\n${does}\n`, { mode: 0o755 });
-const uptime = (seconds: string) => writeFile(join(dir, 'uptime'), `${seconds} 1.00\n`);
+const fakeBinary = (name: string, body: string) => writeFile(join(dir, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
+const setUptime = (seconds: string) => writeFile(join(dir, 'uptime'), `${seconds} 1.00\n`);
 const read = (name: string) => readFile(join(dir, name), 'utf8');
-const eventually = (holds: () => Promise<void>) => vi.waitFor(holds, { timeout: 20_000, interval: 10 });
+const eventually = (assertion: () => Promise<void>) => vi.waitFor(assertion, { timeout: 20_000, interval: 10 });
 
 /** Runs the check in a process group of its own, as Keepalived does. It must print nothing. */
 async function passes(revision = 'abc'): Promise<boolean> {
@@ -67,69 +67,69 @@ async function passes(revision = 'abc'): Promise<boolean> {
   return child.exitCode === 0;
 }
 
-/** Lets a server answer, and waits until its poller has recorded that. */
-async function answers(server: Server, line: string): Promise<void> {
+/** Makes a server respond with this line, and waits until its poller has recorded it. */
+async function respond(server: Server, line: string): Promise<void> {
   await passes();
   await appendFile(join(dir, `${server}.answers`), `${line}\n`);
   await eventually(async () => expect(await read(server)).toContain(` ${line}\n`));
 }
 
-describe('the health check', () => {
+describe("Keepalived's check script", () => {
   test('fails until the API server has answered, and after two failures in a row', async () => {
     expect(await passes()).toBe(false);
-    await answers('api', '200');
+    await respond('api', '200');
     expect(await passes()).toBe(true);
-    await answers('api', '500');
+    await respond('api', '500');
     expect(await passes()).toBe(true);
-    await answers('api', '000');
+    await respond('api', '000');
     expect(await passes()).toBe(false);
   });
 
   test('signals Keepalived once when a healthy API server refuses a connection, and not for other failures', async () => {
-    await program('sleep', `[ "$1" != 0.3 ] || cat ${dir}/api-ended >>${dir}/pulses`);
-    for (const line of ['7 000', '0 200', '28 000', '0 200', '7 000', '7 000', '0 500']) await answers('api', line);
+    await fakeBinary('sleep', `[ "$1" != 0.3 ] || cat ${dir}/api-ended >>${dir}/pulses`);
+    for (const line of ['7 000', '0 200', '28 000', '0 200', '7 000', '7 000', '0 500']) await respond('api', line);
     expect([await read('pulses'), await read('api-ended')]).toEqual(['1\n', '0\n']);
   });
 
   test('succeeds while an answer is slow, and fails once the API server hangs', async () => {
-    await answers('api', '200');
-    await uptime('104.00');
+    await respond('api', '200');
+    await setUptime('104.00');
     expect(await passes()).toBe(true);
-    await uptime('105.00');
+    await setUptime('105.00');
     expect(await passes()).toBe(false);
   });
 
-  test('starts one curl however often it runs, and another when that has ended', async () => {
+  test('starts one curl however often it runs, and a new one when that has exited', async () => {
     for (let i = 0; i < 5; i++) await passes();
-    await answers('api', '200');
+    await respond('api', '200');
     expect(await read('started')).toBe('api\n');
-    endPollers();
+    killPollers();
     await eventually(async () => {
       await passes();
       expect(await read('started')).toBe('api\napi\n');
     });
   });
 
-  test('a poller ends when another was started at the same time', async () => {
-    await answers('api', '200');
+  test('stops a poller if another was started concurrently', async () => {
+    await respond('api', '200');
     const first = Number.parseInt(await read('api.pid'), 10);
     await rm(join(dir, 'api.pid'));
-    await answers('api', '500');
-    // a process that has ended has no command line, even before it is reaped
+    await respond('api', '500');
+    // an exited process has no command line, even before it is reaped
     await eventually(async () => expect(await readFile(`/proc/${first}/cmdline`, 'utf8').catch(() => '')).toBe(''));
-    await answers('api', '200');
+    await respond('api', '200');
     expect(await passes()).toBe(true);
   });
 
-  test('does not take another process with the PID of an earlier poller for it', async () => {
+  test("does not mistake a process that reuses an earlier poller's PID for the poller", async () => {
     await writeFile(join(dir, 'api.pid'), `${process.pid} 1\n`);
-    await answers('api', '200');
+    await respond('api', '200');
     expect(await passes()).toBe(true);
   });
 
   test('works with a curl that has no --rate', async () => {
-    await program('sleep', 'exec /bin/sleep "$@"');
-    await program('curl', `case $* in *--rate*) exit 2 ;; esac; echo ' 200'`);
+    await fakeBinary('sleep', 'exec /bin/sleep "$@"');
+    await fakeBinary('curl', `case $* in *--rate*) exit 2 ;; esac; echo ' 200'`);
     await eventually(async () => expect(await passes()).toBe(true));
   });
 
@@ -141,44 +141,44 @@ describe('the health check', () => {
   });
 
   test.each([
-    ['1001\n', 'to come', false],
-    ['2200\n', 'as far away as it may be', false],
-    ['1000\n', 'over', true],
-    ['2201\n', 'too far away, since the clock was set back', true],
-    ['soon\n', 'no time', true],
-    ['', 'not there', true],
-    ['1001; exit 1\n', 'no time but a command', true],
-  ])('with the mark %j and a time that is %s returns %s', async (mark, _, result) => {
-    await answers('api', '200');
-    await writeFile(join(dir, 'aside'), mark);
+    ['1001\n', 'in the future', false],
+    ['2200\n', 'at the maximum', false],
+    ['1000\n', 'in the past', true],
+    ['2201\n', 'beyond the maximum, because the clock was set back', true],
+    ['soon\n', 'not a number', true],
+    ['', 'empty', true],
+    ['1001; exit 1\n', 'followed by a command', true],
+  ])('with the VIP release marker %j, whose expiry is %s, returns %s', async (marker, _, result) => {
+    await respond('api', '200');
+    await writeFile(join(dir, 'aside'), marker);
     expect(await passes()).toBe(result);
   });
 });
 
-describe('the health check with HAProxy', () => {
+describe("Keepalived's check script with HAProxy", () => {
   beforeEach(() => writeCheck(haproxyFiles(balancer)));
 
-  test('succeeds if HAProxy reaches an API server, and records what HAProxy runs with', async () => {
-    await answers('haproxy', 'f00 up 200');
+  test("succeeds if HAProxy reaches an API server, and records HAProxy's configuration revision", async () => {
+    await respond('haproxy', 'f00 up 200');
     expect(await passes()).toBe(true);
     expect(await read('haproxy-revision')).toBe('f00\n');
-    await answers('haproxy', '000');
+    await respond('haproxy', '000');
     expect(await passes()).toBe(false);
   });
 
-  test("the master's own API server is enough if HAProxy reaches none in time, or is not there", async () => {
-    await answers('haproxy', 'f00 down 200');
+  test("falls back to the master's own API server if HAProxy reaches none in time or is down", async () => {
+    await respond('haproxy', 'f00 down 200');
     expect(await passes()).toBe(false);
-    await answers('api', '200');
+    await respond('api', '200');
     expect(await passes()).toBe(true);
-    await answers('haproxy', '000');
+    await respond('haproxy', '000');
     expect(await passes()).toBe(true);
     expect(await read('haproxy-revision')).toBe('f00\n');
   });
 
-  test('a master that releases the VIP does so with HAProxy too, and still records what it runs with', async () => {
+  test("fails while the master releases the VIP, and still records HAProxy's revision", async () => {
     await writeFile(join(dir, 'aside'), '1500\n');
-    await answers('haproxy', 'f00 up 200');
+    await respond('haproxy', 'f00 up 200');
     expect(await passes()).toBe(false);
     expect(await read('haproxy-revision')).toBe('f00\n');
   });

@@ -4,32 +4,32 @@ import { dnsSettled, dnsSpread, systemPodsReady } from './kubernetes.ts';
 
 const { signal } = new AbortController();
 
-/** Looks twice at namespaces with these pods, and returns what was waited for in between. */
-async function awaited(pods: Readonly<Record<string, string>>, unreachable: readonly string[] = []): Promise<string[]> {
+/** Probes namespaces with these pods twice, and returns the targets of `kubectl wait` in between. */
+async function waitTargets(pods: Readonly<Record<string, string>>, unreachable: readonly string[] = []): Promise<string[]> {
   const node = new MemoryNode();
   const waits: string[] = [];
   node.run = (argv) => {
     if (argv.includes('wait')) waits.push(argv.slice(argv.indexOf('pod')).join(' '));
     return { status: 0, output: pods[argv[argv.indexOf('-n') + 1] ?? ''] ?? '' };
   };
-  const look = systemPodsReady(node, { name: 'system-pods-ready', namespaces: Object.keys(pods), away: unreachable }, new Map());
-  await look(signal);
+  const probe = systemPodsReady(node, { name: 'system-pods-ready', namespaces: Object.keys(pods), away: unreachable }, new Map());
+  await probe(signal);
   expect(waits).toEqual([]);
-  await look(signal);
+  await probe(signal);
   return waits;
 }
 
-test('between two looks, one pod is waited for: the first that is not Ready', async () => {
+test('between two polls, kubectl waits only for the first pod that is not Ready', async () => {
   const pods = { a: 'dns Running True m1\n', b: 'one Pending False m1\ntwo Pending False m2\n', c: 'three Pending False m1\n' };
-  expect(await awaited(pods)).toEqual(['pod one -n b']);
+  expect(await waitTargets(pods)).toEqual(['pod one -n b']);
 });
 
 test('a pod on a node that is unreachable is not waited for', async () => {
-  expect(await awaited({ a: 'one Running False w1\ntwo Running False m1\n' }, ['w1'])).toEqual(['pod two -n a']);
+  expect(await waitTargets({ a: 'one Running False w1\ntwo Running False m1\n' }, ['w1'])).toEqual(['pod two -n a']);
 });
 
-test('nothing is waited for in a namespace without pods', async () => {
-  expect(await awaited({ a: '' })).toEqual([]);
+test('kubectl wait is skipped in a namespace without pods', async () => {
+  expect(await waitTargets({ a: '' })).toEqual([]);
 });
 
 test.each([
@@ -38,7 +38,7 @@ test.each([
   ['a w1 \n', []],
   ['a w1 \nb w1 2026-01-31T09:30:00Z\nc  \n', []],
   ['a w1 \n--all w1 \n', []],
-])('of the DNS pods %j, those deleted so that they spread are %j', async (output, expected) => {
+])('to spread the DNS pods %j over nodes, deletes %j', async (output, expected) => {
   const node = new MemoryNode();
   const deleted: string[] = [];
   node.run = (argv) => {
@@ -49,7 +49,7 @@ test.each([
   expect(deleted).toEqual(expected);
 });
 
-test('a deployment waits for the DNS pod that ends and for the one that replaces it', async () => {
+test('dnsSettled waits for the terminating DNS pod and for its replacement', async () => {
   const node = new MemoryNode();
   node.run = (argv) => ({
     status: 0,

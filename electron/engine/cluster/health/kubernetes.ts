@@ -11,32 +11,32 @@ import type { HealthProbe, Nodes } from './probe.ts';
 import { dnsNodes, dnsNodesQuery } from '../../../../shared/cluster/health/dns-spread.ts';
 import { type HostLayout, adminKubectl } from '../../../../shared/model/host-layout.ts';
 
-/** Runs kubectl on a master, with the short time limit of a question that can be asked again. */
+/** Builds a kubectl command for a master, with a short request timeout for queries that can be retried. */
 export const quickKubectl = (layout: HostLayout, ...args: readonly string[]): string[] =>
   adminKubectl(layout, '--request-timeout=5s', ...args);
 
 /**
- * Waits a few seconds on the host until objects are Ready: one kubectl that watches costs a busy master less than many requests.
- * Its output is ignored, because the next check shows the result. On a slow host, starting it costs more than it saves.
+ * Waits a few seconds on the host until objects are Ready: one watch costs a busy master less than many requests. The output is
+ * ignored, because the next poll shows the result. On a slow host, starting kubectl costs more than it saves.
  */
 const watch = (layout: HostLayout, ...objects: readonly string[]) =>
   run(10, adminKubectl(layout, 'wait', '--for=condition=Ready', '--timeout=4s', ...objects));
 
-/** Every node of the cluster exists and is Ready, by a status that its present kubelet stands for. */
+/** Checks that every node exists and is Ready, and that its status comes from the currently running kubelet. */
 export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: 'nodes-ready' }>, connected: Nodes): HealthProbe {
   const names = nodes.map(({ hostname }) => hostname);
   const reports = new KubeletReports(nodes, connected);
   let waiting: readonly string[] = [];
-  return async (signal, saw) => {
+  return async (signal, report) => {
     const [first] = waiting;
     if (first !== undefined && !node.pace.isSlow) await node.ask([watch(node.layout, 'node', first)], signal);
-    // the hosts answer while kubectl starts
+    // query the hosts while kubectl starts
     const [[answer], kubelets] = await Promise.all([
       node.ask([run(10, quickKubectl(node.layout, ...nodesQuery))], signal),
       reports.ask(signal),
     ]);
     const listed = nodesOf(answer.output);
-    saw?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
+    report?.(`${listed.filter(({ ready }) => ready).length}/${listed.length} Ready`);
     waiting = answer.status === 0 ? nodesNotReady(answer.output, names) : [];
     if (answer.status !== 0) return [unmet('api-silent')];
     const unreported = reports.missing(kubelets, answer.output);
@@ -44,14 +44,14 @@ export function nodesReady(node: Node, { nodes }: Extract<HealthCheck, { name: '
   };
 }
 
-/** Waits a few seconds for the first pod that is not Ready in an answer to `podsQuery`, if there is one. */
+/** Waits a few seconds for the first pod that is not Ready in the output of `podsQuery`, if there is one. */
 export const watchPod = (layout: HostLayout, namespace: string, answer: string, waiting: readonly string[]) => {
-  // a reason may also be no pod's name
+  // not every reason is a pod name
   const pod = waiting.find((name) => `\n${answer}`.includes(`\n${name} `));
   return pod === undefined ? [] : [watch(layout, 'pod', pod, '-n', namespace)];
 };
 
-/** Every pod of these namespaces is Ready. */
+/** Checks that every pod in these namespaces is Ready. */
 export function systemPodsReady(
   node: Node,
   healthCheck: Extract<HealthCheck, { name: 'system-pods-ready' }>,
@@ -59,14 +59,14 @@ export function systemPodsReady(
 ): HealthProbe {
   const { namespaces, away, of, hosts = [], except = [], only } = healthCheck;
   const exceptIn = (namespace = '') => except.filter((pod) => pod.namespace === namespace);
-  // one pod only: kubectl waits for several in turn, with requests for each, and at five requests a second
-  let watching: ReturnType<typeof watchPod> = [];
-  return async (signal, saw) => {
-    if (!node.pace.isSlow) await node.ask(watching.slice(0, 1), signal);
-    const ask = (namespace: string) => node.ask([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
-    const answers = (await concurrently(namespaces, 2, ask)).flat();
-    const found = answers.map(({ status, output: all }, at) => {
-      const namespace = namespaces[at] ?? '';
+  // one pod only: kubectl waits for pods sequentially, with separate requests, at five requests per second
+  let watchRequests: ReturnType<typeof watchPod> = [];
+  return async (signal, report) => {
+    if (!node.pace.isSlow) await node.ask(watchRequests.slice(0, 1), signal);
+    const listPods = (namespace: string) => node.ask([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
+    const answers = (await concurrently(namespaces, 2, listPods)).flat();
+    const found = answers.map(({ status, output: all }, index) => {
+      const namespace = namespaces[index] ?? '';
       const output = only && namespace === 'kube-system' ? onlyPodsOf(all, only) : all;
       return {
         namespace,
@@ -74,8 +74,8 @@ export function systemPodsReady(
         waiting: status === 0 ? podsNotReady(output, away, of, exceptIn(namespace)) : [unmet('api-silent')],
       };
     });
-    saw?.(found.map(({ namespace, output }) => `${namespace}: ${readyPods(output)}`).join(', '));
-    watching = found.flatMap(({ namespace, output, waiting }) => watchPod(node.layout, namespace, output, waiting));
+    report?.(found.map(({ namespace, output }) => `${namespace}: ${readyPods(output)}`).join(', '));
+    watchRequests = found.flatMap(({ namespace, output, waiting }) => watchPod(node.layout, namespace, output, waiting));
     const notReady = found.flatMap(({ waiting }) => waiting);
     if (notReady.length > 0) return notReady;
     const ready = found.flatMap(({ output }) => readyPodsIn(output));
@@ -83,7 +83,7 @@ export function systemPodsReady(
   };
 }
 
-/** Every node has the latest pods of all DaemonSets in these namespaces. */
+/** Checks that all DaemonSets in these namespaces are rolled out to every node. */
 export const rolledOut =
   (node: Node, { namespaces, except, only }: Extract<HealthCheck, { name: 'rolled-out' }>): HealthProbe =>
   async (signal) => {
@@ -91,12 +91,12 @@ export const rolledOut =
       namespaces.map((namespace) => run(10, quickKubectl(node.layout, ...daemonSetsQuery(namespace)))),
       signal,
     );
-    return answers.flatMap(({ status, output }, at) =>
-      status === 0 ? notRolledOut(output, except, namespaces[at] === 'kube-system' ? only : undefined) : [unmet('api-silent')],
+    return answers.flatMap(({ status, output }, index) =>
+      status === 0 ? notRolledOut(output, except, namespaces[index] === 'kube-system' ? only : undefined) : [unmet('api-silent')],
     );
   };
 
-/** Both pods of CoreDNS start on whichever node is Ready first, and nothing in Kubernetes moves them later. */
+/** Deletes one CoreDNS pod if both run on the same node. They start on the first Ready node, and Kubernetes never moves them. */
 export const dnsSpread =
   (node: Node): HealthProbe =>
   async (signal) => {
@@ -122,7 +122,7 @@ export const dnsSettled =
     return names.filter((name) => !pods.includes(name) || waiting.includes(name));
   };
 
-/** Names the DNS pods that are not Ready while it waits, so that their logs are read. */
+/** Checks CoreDNS's rollout. Reports the DNS pods that are not Ready, so that their logs are collected. */
 export const dnsRolledOut =
   (node: Node): HealthProbe =>
   async (signal) => {

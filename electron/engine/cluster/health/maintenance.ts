@@ -14,17 +14,17 @@ import { quickKubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
 import type { Diagnose } from './diagnose.ts';
 
-/** All of these servers report that they are ready. */
+/** Checks that all of these servers report ready. */
 export function serversReady(
   node: Node,
   { name, servers }: Extract<HealthCheck, { name: 'api-servers-ready' | 'components-healthy' }>,
 ): { look: HealthProbe; why: Diagnose } {
-  const page = name === 'api-servers-ready' ? ['/readyz'] : ['/healthz', '--insecure-skip-tls-verify=true'];
+  const endpointArgs = name === 'api-servers-ready' ? ['/readyz'] : ['/healthz', '--insecure-skip-tls-verify=true'];
   let errors = '';
   return {
     look: async (signal) => {
       const answers = await node.ask(
-        servers.map((server) => run(10, quickKubectl(node.layout, '--server', server, 'get', '--raw', ...page))),
+        servers.map((server) => run(10, quickKubectl(node.layout, '--server', server, 'get', '--raw', ...endpointArgs))),
         signal,
       );
       errors = answers.map((answer) => answer.errors).join('\n');
@@ -34,40 +34,37 @@ export function serversReady(
   };
 }
 
-const seconds = z.stringFormat('seconds since the epoch', /^\d{1,12}\n$/).transform(Number);
+const epochSeconds = z.stringFormat('seconds since the epoch', /^\d{1,12}\n$/).transform(Number);
 
-/**
- * The master does not hold the VIP: it is marked as out of service, and Keepalived's health check moves the address
- * away.
- */
+/** Releases the VIP from a master: writes a marker that fails Keepalived's check script, and passes once the VIP has moved. */
 export function vipReleased(node: Node, healthCheck: Extract<HealthCheck, { name: 'stands-aside' }>): HealthProbe {
   const { until, marker, address } = healthCheck;
-  const held = run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`]);
+  const addressQuery = run(5, ['ip', '-o', '-4', 'address', 'show', 'to', `${address}/32`]);
   return async (signal) => {
     const [clock] = await node.ask([run(5, ['date', '+%s'])], signal);
-    const now = seconds.safeParse(clock.output).data;
+    const now = epochSeconds.safeParse(clock.output).data;
     if (now === undefined) return [unmet('no-clock')];
-    const marks = [
+    const writeMarkers = [
       put(until, 0o644, Buffer.from(`${now + healthCheck.seconds}\n`), 'own'),
       put(marker, 0o644, Buffer.from(''), 'own'),
     ] as const;
-    const [, , answer] = await node.ask([...marks, held], signal);
+    const [, , answer] = await node.ask([...writeMarkers, addressQuery], signal);
     return answer.output.includes(` ${address}/`) ? [unmet('still-held', address)] : [];
   };
 }
 
-/** This host's member is not the leader; if it is, the leadership is moved to another member. */
+/** Checks that this host's etcd member is not the leader; if it is, moves the leadership to another member. */
 export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name: 'follows' }>): HealthProbe {
   const etcdctl = node.layout.etcdctl;
   return async (signal) => {
-    const [one, all] = await node.ask(
+    const [ownStatus, clusterStatus] = await node.ask(
       [run(10, [etcdctl, ...etcdOwnStatusQuery(pki)]), run(10, [etcdctl, ...etcdStatusQuery(pki)])],
       signal,
     );
-    const own = etcdStates(one.output)?.[0];
+    const own = etcdStates(ownStatus.output)?.[0];
     if (!own) return [unmet('etcd-silent')];
     if (!own.leads) return [];
-    const other = etcdStates(all.output)?.find((member) => member.id !== own.id && !member.learner);
+    const other = etcdStates(clusterStatus.output)?.find((member) => member.id !== own.id && !member.learner);
     if (!other) return [unmet('no-other-member')];
     const [moved] = await node.ask([run(10, [etcdctl, ...etcdMoveLeader(pki, other.id)])], signal);
     return moved.status === 0 ? [] : [evidenceOf(moved.errors, 1)[0] ?? unmet('leader-stays')];
@@ -77,7 +74,7 @@ export function isEtcdFollower(node: Node, { pki }: Extract<HealthCheck, { name:
 /** kubectl's errors when the server refuses the user. They mean that the server's certificate was accepted. */
 const refusal = /You must be logged in to the server|Unauthorized|Forbidden/;
 
-/** A server has the certificate that the request trusts. */
+/** Checks that a server presents the one certificate that the request trusts. */
 export const servesCertificate =
   (node: Node, { certificate, query }: Extract<HealthCheck, { name: 'serves' }>): HealthProbe =>
   async (signal) => {

@@ -14,17 +14,23 @@ afterEach(async () => rm(dir, { recursive: true }));
 const masters = ['10.0.0.11', '10.0.0.12', '10.0.0.13'].map((nodeAddress) => ({ nodeAddress }));
 const { text, revision } = nginxMasters([...masters, { nodeAddress: '10.0.0.14', gone: true }]);
 
-/** What one pass of the script's loop finds: whether the master has the address, and the last digits of the masters that are ready, or slow. */
-type Pass = readonly [holds: boolean, ready: string, slow?: string];
+/**
+ * The state in one pass of the script's loop: whether the master holds the VIP, and the last address digits of the ready and the
+ * slow masters.
+ */
+type Pass = readonly [holdsVip: boolean, ready: string, slow?: string];
 const settings = { address: '10.0.0.5', port: 6443, virtualRouterId: 51 };
 
-/** Runs the script for these passes, with functions in place of its programs. Returns whose NGINX each pass starts (+) and ends (-). */
-async function played(...passes: readonly Pass[]): Promise<string[]> {
-  const here = (script: string) => script.replaceAll(nginx.run, dir).replaceAll(nginx.directory, dir);
+/**
+ * Runs the script for these passes, with shell functions as fake binaries. Returns the masters whose NGINX each pass starts (+)
+ * and stops (-).
+ */
+async function runScript(...passes: readonly Pass[]): Promise<string[]> {
+  const withTempPaths = (script: string) => script.replaceAll(nginx.run, dir).replaceAll(nginx.directory, dir);
   await writeFile(join(dir, 'nginx-masters'), text);
-  await writeFile(join(dir, 'nginx.conf'), here(nginxConfig(settings)));
-  await writeFile(join(dir, 'passes'), passes.map(([holds, ready, slow = '']) => `${holds}:${ready}:${slow}\n`).join(''));
-  const programs = `exec 3<passes 4>&1 >/dev/null
+  await writeFile(join(dir, 'nginx.conf'), withTempPaths(nginxConfig(settings)));
+  await writeFile(join(dir, 'passes'), passes.map(([holdsVip, ready, slow = '']) => `${holdsVip}:${ready}:${slow}\n`).join(''));
+  const fakeBinaries = `exec 3<passes 4>&1 >/dev/null
 next() { IFS=: read -r holds up slow <&3 || exit 0; }
 nginx() { [ "$1" = -v ] || basename "$2" .conf >>started; }
 busybox() { "$@"; }
@@ -39,14 +45,14 @@ kill() { [ "$1" = -0 ] || for pid; do for was in $before; do [ "\${was#*=}" != $
 sleep() { wait; echo $(cat started ended 2>/dev/null | sed 's/nginx-/+/; s/10.0.0.//' | LC_ALL=C sort) >&4; rm -f started ended; next; }
 next
 `;
-  const script = here(nginxScript(settings, { nodeAddress: '10.0.0.11' }));
-  const { stdout, stderr } = spawnSync('/bin/sh', ['-c', programs + script], { cwd: dir, encoding: 'utf8' });
+  const script = withTempPaths(nginxScript(settings, { nodeAddress: '10.0.0.11' }));
+  const { stdout, stderr } = spawnSync('/bin/sh', ['-c', fakeBinaries + script], { cwd: dir, encoding: 'utf8' });
   expect(stderr).toBe('');
   return stdout.split('\n').slice(0, -1);
 }
 
-test("each ready master has an NGINX, and one that fails loses its own, and with it only that master's connections", async () => {
-  expect(await played([true, '1 2 3 4'], [true, '1 2 3'], [true, '1 3'], [true, '1 2 3'])).toEqual([
+test("runs one NGINX per ready master, and stops only a failed master's, which closes only its connections", async () => {
+  expect(await runScript([true, '1 2 3 4'], [true, '1 2 3'], [true, '1 3'], [true, '1 2 3'])).toEqual([
     '+11 +12 +13',
     '',
     '-12',
@@ -59,18 +65,18 @@ test("each ready master has an NGINX, and one that fails loses its own, and with
 });
 
 test('a master whose TLS handshake is slow keeps its connections', async () => {
-  expect(await played([true, '1 2'], [true, '1', '2'])).toEqual(['+11 +12', '']);
+  expect(await runScript([true, '1 2'], [true, '1', '2'])).toEqual(['+11 +12', '']);
 });
 
-test("if none is ready, the master's own API server gets the connections", async () => {
-  expect(await played([true, '2'], [true, ''])).toEqual(['+12', '+11 -12']);
+test("falls back to the master's own API server if none is ready", async () => {
+  expect(await runScript([true, '2'], [true, ''])).toEqual(['+12', '+11 -12']);
 });
 
-test('it runs only while the master has the address', async () => {
-  expect(await played([false, '1 2'], [true, '1 2'], [false, '1 2'], [false, '1'])).toEqual(['', '+11 +12', '-11 -12', '']);
+test('runs NGINX only while the master holds the VIP', async () => {
+  expect(await runScript([false, '1 2'], [true, '1 2'], [false, '1 2'], [false, '1'])).toEqual(['', '+11 +12', '-11 -12', '']);
 });
 
-test('a master without the address records the revision of its list too', async () => {
-  await played([false, '']);
+test('records the revision of the master list even without the VIP', async () => {
+  await runScript([false, '']);
   expect(await readFile(join(dir, 'nginx-revision'), 'utf8')).toBe(`${revision}\n`);
 });

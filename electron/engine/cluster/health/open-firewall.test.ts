@@ -12,12 +12,12 @@ beforeEach(async () => {
 });
 afterEach(async () => rm(dir, { recursive: true }));
 
-const program = (name: string, does: string) => writeFile(join(dir, name), `#!/bin/sh\n${does}\n`, { mode: 0o755 });
-/** Notes how it was called, a line for each call. */
-const noted = `echo "\${0##*/} $*" >>'DIR/calls'`;
+const fakeBinary = (name: string, body: string) => writeFile(join(dir, name), `#!/bin/sh\n${body}\n`, { mode: 0o755 });
+/** A shell line that logs each call of a fake binary. */
+const logCall = `echo "\${0##*/} $*" >>'DIR/calls'`;
 const calls = async () => (await readFile(join(dir, 'calls'), 'utf8').catch(() => '')).trim().split('\n').filter(Boolean);
 
-async function open(id: string, rules: readonly string[], ...args: readonly string[]) {
+async function runScript(id: string, rules: readonly string[], ...args: readonly string[]) {
   const script = openScript(firewalls.filter((one) => one.id === id))
     .replaceAll(firewallPaths.added, join(dir, 'added'))
     .replace(/^cd .*$/m, `cd '${dir}/etc' || exit`);
@@ -27,15 +27,15 @@ async function open(id: string, rules: readonly string[], ...args: readonly stri
   expect(String(stderr)).toBe('');
   return { status, calls: (await calls()).filter((line) => !/ -S$| show | --list| --get| --state/.test(line)) };
 }
-const calling = (does: string) => `${noted.replace('DIR', dir)}\n${does}`;
+const withCallLog = (body: string) => `${logCall.replace('DIR', dir)}\n${body}`;
 
-describe('with iptables', () => {
+describe('the firewall script with iptables', () => {
   const rule = 'tcp 2379 10.0.0.12/31';
   const comment = `--comment barque ${rule} -j ACCEPT`;
   beforeEach(() =>
-    program(
+    fakeBinary(
       'iptables',
-      calling(`cd '${dir}' && touch table
+      withCallLog(`cd '${dir}' && touch table
 case $2 in
   -S) cat table ;;
   -I) printf '%s\\n' "-A INPUT -m comment --comment \\"\${*##*--comment }" | sed 's/ -j ACCEPT/" -j ACCEPT/' >>table ;;
@@ -44,18 +44,18 @@ esac`),
     ),
   );
 
-  test('what is missing is added once, and removed when it is no longer wanted', async () => {
-    expect(await open('iptables', [rule], 'check')).toEqual({ status: 1, calls: [] });
+  test('adds a missing rule once, and removes it when it is no longer wanted', async () => {
+    expect(await runScript('iptables', [rule], 'check')).toEqual({ status: 1, calls: [] });
     const added = `iptables -w -I INPUT -s 10.0.0.12/31 -p tcp --dport 2379 -m comment ${comment}`;
-    expect(await open('iptables', [rule])).toEqual({ status: 0, calls: [added] });
-    expect(await open('iptables', [rule], 'check')).toEqual({ status: 0, calls: [] });
-    expect(await open('iptables', [rule])).toEqual({ status: 0, calls: [] });
-    expect(await open('iptables', [])).toEqual({ status: 0, calls: [added.replace('-I', '-D')] });
-    expect(await open('iptables', [])).toEqual({ status: 0, calls: [] });
+    expect(await runScript('iptables', [rule])).toEqual({ status: 0, calls: [added] });
+    expect(await runScript('iptables', [rule], 'check')).toEqual({ status: 0, calls: [] });
+    expect(await runScript('iptables', [rule])).toEqual({ status: 0, calls: [] });
+    expect(await runScript('iptables', [])).toEqual({ status: 0, calls: [added.replace('-I', '-D')] });
+    expect(await runScript('iptables', [])).toEqual({ status: 0, calls: [] });
   });
 
-  test('VRRP is a protocol, and the traffic of pods is forwarded', async () => {
-    const { calls: added } = await open('iptables', [
+  test('allows VRRP by its protocol number, and forwards pod traffic', async () => {
+    const { calls: added } = await runScript('iptables', [
       'vrrp - 10.0.0.12/31',
       'from - 10.244.0.0/16',
       'to - 10.244.0.0/16',
@@ -69,11 +69,11 @@ esac`),
   });
 });
 
-test('ufw: what its administrator has allowed stays theirs', async () => {
-  await program('iptables', 'exit 0');
-  await program(
+test("the firewall script with ufw leaves the administrator's own rules alone", async () => {
+  await fakeBinary('iptables', 'exit 0');
+  await fakeBinary(
     'ufw',
-    calling(`[ "$1" != show ] || cat <<'X'
+    withCallLog(`[ "$1" != show ] || cat <<'X'
 Added user rules (see 'ufw status' for running firewall):
 ufw allow 22/tcp
 ufw allow 6443/tcp
@@ -81,9 +81,9 @@ ufw allow from 10.0.0.12 to any port 2380 proto tcp comment 'barque'
 ufw route allow from 10.244.0.0/16 comment 'barque'
 X`),
   );
-  const there = ['tcp 6443 0.0.0.0/0', 'tcp 2380 10.0.0.12/32', 'from - 10.244.0.0/16'];
-  expect(await open('ufw', there)).toEqual({ status: 0, calls: [] });
-  expect(await open('ufw', [...there, 'tcp 2380 10.0.0.13/32', 'vrrp - 10.0.0.12/31', 'to - 10.244.0.0/16'])).toEqual({
+  const existing = ['tcp 6443 0.0.0.0/0', 'tcp 2380 10.0.0.12/32', 'from - 10.244.0.0/16'];
+  expect(await runScript('ufw', existing)).toEqual({ status: 0, calls: [] });
+  expect(await runScript('ufw', [...existing, 'tcp 2380 10.0.0.13/32', 'vrrp - 10.0.0.12/31', 'to - 10.244.0.0/16'])).toEqual({
     status: 0,
     calls: [
       'ufw allow from 10.0.0.13 to any port 2380 proto tcp comment barque',
@@ -91,45 +91,45 @@ X`),
       'ufw allow from 10.0.0.12/31 proto vrrp comment barque',
     ],
   });
-  expect((await open('ufw', there)).calls).toEqual([
+  expect((await runScript('ufw', existing)).calls).toEqual([
     'ufw delete allow from 10.0.0.13 to any port 2380 proto tcp',
     'ufw route delete allow to 10.244.0.0/16',
     'ufw delete allow from 10.0.0.12/31 proto vrrp',
   ]);
 });
 
-describe('with firewalld', () => {
-  const rich = (port: number) => `rule family="ipv4" source address="10.0.0.12/31" port port="${port}" protocol="tcp" accept`;
+describe('the firewall script with firewalld', () => {
+  const richRule = (port: number) => `rule family="ipv4" source address="10.0.0.12/31" port port="${port}" protocol="tcp" accept`;
   const zone = (name: string, source: string, ...rules: string[]) =>
     [name, '  target: default', `  sources: ${source}`, '  rich rules: ', ...rules.map((rule) => `\t${rule}`), ''].join('\n');
   beforeEach(() =>
-    program(
+    fakeBinary(
       'firewall-cmd',
-      calling(`case $* in
+      withCallLog(`case $* in
   --get-default-zone) echo public ;;
   --get-zone-of-interface=eth1) echo internal ;;
   --get-zone-of-interface=*) exit 2 ;;
   *--permanent*--list-all-zones) cat <<'X'
 ${zone('internal', '')}
-${zone('public', '', rich(2379))}
+${zone('public', '', richRule(2379))}
 ${zone('trusted', '10.244.0.0/16')}
 X
   ;;
   *--list-all-zones) cat <<'X'
 ${zone('internal (active)', '')}
-${zone('public', '', rich(2379), rich(2380))}
+${zone('public', '', richRule(2379), richRule(2380))}
 ${zone('trusted', '')}
 X
 esac`),
     ),
   );
 
-  test('a rule is in force and kept, in each zone in use', async () => {
-    expect((await open('firewalld', ['tcp 2379 10.0.0.12/31'])).calls).toEqual([
-      `firewall-cmd --zone=internal --add-rich-rule=${rich(2379)}`,
-      `firewall-cmd --permanent --zone=internal --add-rich-rule=${rich(2379)}`,
+  test('adds a rule to both the runtime and the permanent configuration of each zone in use', async () => {
+    expect((await runScript('firewalld', ['tcp 2379 10.0.0.12/31'])).calls).toEqual([
+      `firewall-cmd --zone=internal --add-rich-rule=${richRule(2379)}`,
+      `firewall-cmd --permanent --zone=internal --add-rich-rule=${richRule(2379)}`,
     ]);
-    expect((await open('firewalld', ['from - 10.244.0.0/16', 'to - 10.244.0.0/16'])).calls).toContain(
+    expect((await runScript('firewalld', ['from - 10.244.0.0/16', 'to - 10.244.0.0/16'])).calls).toContain(
       'firewall-cmd --zone=trusted --add-source=10.244.0.0/16',
     );
   });
@@ -137,36 +137,36 @@ esac`),
   test.each([
     ['eth1', 'internal'],
     ['eth0', 'public'],
-  ])("where packets for pods arrive at %s by routes, the pods' card joins the zone %s", async (nic, joined) => {
-    expect((await open('firewalld', [`routed ${nic} cni0`])).calls).toEqual([
+  ])('if routed pod traffic arrives on %s, adds the pod interface to the zone %s', async (nic, joined) => {
+    expect((await runScript('firewalld', [`routed ${nic} cni0`])).calls).toEqual([
       `firewall-cmd --zone=${joined} --add-interface=cni0`,
       `firewall-cmd --permanent --zone=${joined} --add-interface=cni0`,
     ]);
   });
 
-  test("the pods' card has a call of its own: firewall-cmd refuses it beside rich rules", async () => {
-    const { calls: made } = await open('firewalld', ['tcp 2381 10.0.0.12/31', 'routed eth0 cni0']);
-    // once to find what is missing, and once to add it: a call for each zone took longer than the service may
+  test('adds the pod interface in a separate call, because firewall-cmd rejects it together with rich rules', async () => {
+    const { calls: recorded } = await runScript('firewalld', ['tcp 2381 10.0.0.12/31', 'routed eth0 cni0']);
+    // once to find what is missing and once to add it: one call per zone exceeded the service's timeout
     expect((await calls()).filter((line) => line.includes('--get-zone-of-interface'))).toHaveLength(2);
-    expect(made).toContain('firewall-cmd --zone=public --add-interface=cni0');
-    expect(made).toContain(`firewall-cmd --zone=public --add-rich-rule=${rich(2381)}`);
+    expect(recorded).toContain('firewall-cmd --zone=public --add-interface=cni0');
+    expect(recorded).toContain(`firewall-cmd --zone=public --add-rich-rule=${richRule(2381)}`);
   });
 
-  test('it is removed from wherever it is', async () => {
+  test('removes an unwanted rule from every zone and configuration that has it', async () => {
     await mkdir(join(dir, 'added'));
     await writeFile(join(dir, 'added/firewalld'), 'tcp 2380 10.0.0.12/31\n');
-    expect((await open('firewalld', [])).calls).toEqual([`firewall-cmd --zone=public --remove-rich-rule=${rich(2380)}`]);
+    expect((await runScript('firewalld', [])).calls).toEqual([`firewall-cmd --zone=public --remove-rich-rule=${richRule(2380)}`]);
   });
 
-  test('it is removed from what a stopped firewall keeps', async () => {
-    await program('firewall-cmd', 'exit 252');
-    await program(
+  test('removes an unwanted rule from the permanent configuration while firewalld is stopped', async () => {
+    await fakeBinary('firewall-cmd', 'exit 252');
+    await fakeBinary(
       'firewall-offline-cmd',
-      calling(`case $* in --list-all-zones) printf '%s\\n' '${zone('public', '', rich(2380))}' ;; esac`),
+      withCallLog(`case $* in --list-all-zones) printf '%s\\n' '${zone('public', '', richRule(2380))}' ;; esac`),
     );
     await mkdir(join(dir, 'added'));
     await writeFile(join(dir, 'added/firewalld'), 'tcp 2380 10.0.0.12/31\n');
-    const removed = `firewall-offline-cmd --zone=public --remove-rich-rule=${rich(2380)}`;
-    expect(await open('firewalld', [])).toEqual({ status: 0, calls: [removed] });
+    const removed = `firewall-offline-cmd --zone=public --remove-rich-rule=${richRule(2380)}`;
+    expect(await runScript('firewalld', [])).toEqual({ status: 0, calls: [removed] });
   });
 });

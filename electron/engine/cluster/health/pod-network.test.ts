@@ -6,8 +6,8 @@ import { podNetwork } from './pod-network.ts';
 const { signal } = new AbortController();
 const healthCheck = { name: 'pod-network', nodes: ['m1'], image: 'busybox', dnsDomain: 'cluster.local' } as const;
 
-/** Runs the test in a cluster that answers so when it is asked for its namespaces. */
-async function tested(namespaces: { readonly status: number; readonly output: string }) {
+/** Runs the pod network check against a cluster that returns this namespace list. */
+async function runCheck(namespaces: { readonly status: number; readonly output: string }) {
   const node = new MemoryNode();
   const deleted: string[] = [];
   node.run = (argv) => {
@@ -15,21 +15,21 @@ async function tested(namespaces: { readonly status: number; readonly output: st
     if (argv.includes('delete')) deleted.push(...argv.slice(argv.indexOf('namespace') + 1, -2));
     return { status: 0, output: argv.includes('pods') ? 'proof-1 Running True m1\n' : '' };
   };
-  const { look, done } = podNetwork(node, healthCheck);
-  const unmet = await look(signal);
-  await done(signal);
+  const { look: probe, done: cleanUp } = podNetwork(node, healthCheck);
+  const unmet = await probe(signal);
+  await cleanUp(signal);
   return { unmet, deleted, used: /namespace: (.*)/.exec(node.text(`${layout.manifests}/proof.yaml`) ?? '')?.[1] };
 }
 
-test('the namespaces of earlier tests are neither waited for nor used again, and are deleted with its own', async () => {
+test('uses a new namespace without waiting for those of earlier checks, and deletes them all afterwards', async () => {
   const output = ['barque-proof', 'barque-proof-2', 'barque-proofs', 'default'].map((name) => `namespace/${name}\n`).join('');
-  expect(await tested({ status: 0, output })).toEqual({
+  expect(await runCheck({ status: 0, output })).toEqual({
     unmet: [],
     used: 'barque-proof-3',
     deleted: ['barque-proof-3', 'barque-proof', 'barque-proof-2'],
   });
 });
 
-test('no pod is created while it is unknown which namespaces there are', async () => {
-  expect(await tested({ status: 1, output: '' })).toEqual({ unmet: ['api-silent: '], used: undefined, deleted: [] });
+test('creates no pod if the namespaces cannot be listed', async () => {
+  expect(await runCheck({ status: 1, output: '' })).toEqual({ unmet: ['api-silent: '], used: undefined, deleted: [] });
 });

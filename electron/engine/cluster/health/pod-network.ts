@@ -10,19 +10,19 @@ import type { HealthProbe, Nodes } from './probe.ts';
 import { type Diagnose, diagnosePods } from './diagnose.ts';
 import { barqueFiles } from '../../../../shared/model/layout.ts';
 
-/** Runs a pod on every node until each has reached every other pod, DNS and a service; then removes them. */
+/** Runs a test pod on every node until each has reached all other pods, DNS and a Service; then deletes the pods. */
 export function podNetwork(
   node: Node,
   { nodes, image, dnsDomain }: Extract<HealthCheck, { name: 'pod-network' }>,
   hosts: Nodes = new Map(),
 ): { look: HealthProbe; why: Diagnose; done: (signal: AbortSignal) => Promise<void> } {
-  const proven = nodes.slice(0, testedNodes);
+  const targetNodes = nodes.slice(0, testedNodes);
   const path = `${barqueFiles.manifests}/proof.yaml`;
   let namespaces: ReturnType<typeof testNamespaces> | undefined;
   let applied = false;
-  let watching: ReturnType<typeof watchPod> = [];
+  let watchRequests: ReturnType<typeof watchPod> = [];
   return {
-    look: async (signal, saw) => {
+    look: async (signal, report) => {
       if (namespaces === undefined) {
         const [listed] = await node.ask([run(10, quickKubectl(node.layout, ...namespacesQuery))], signal);
         if (listed.status !== 0) return [unmet('api-silent')];
@@ -31,7 +31,7 @@ export function podNetwork(
       const namespace = namespaces.next;
       if (!applied) {
         const factor = Math.max(node.pace.factor, ...[...hosts.values()].map(({ pace }) => pace.factor));
-        const manifest = Buffer.from(testPodManifest(proven, image, dnsDomain, factor, namespace));
+        const manifest = Buffer.from(testPodManifest(targetNodes, image, dnsDomain, factor, namespace));
         const [, answer] = await node.ask(
           [put(path, 0o600, manifest, 'own'), run(20, quickKubectl(node.layout, 'apply', '-f', path))],
           signal,
@@ -39,14 +39,14 @@ export function podNetwork(
         if (answer.status !== 0) return [evidenceOf(answer.errors, 1)[0] ?? 'kubectl apply failed'];
         applied = true;
       }
-      if (!node.pace.isSlow) await node.ask(watching, signal);
+      if (!node.pace.isSlow) await node.ask(watchRequests, signal);
       const [pods] = await node.ask([run(10, quickKubectl(node.layout, ...podsQuery(namespace)))], signal);
       if (pods.status !== 0) return [unmet('api-silent')];
-      saw?.(`${namespace}: ${readyPods(pods.output)}`);
+      report?.(`${namespace}: ${readyPods(pods.output)}`);
       const waiting = podsNotReady(pods.output);
-      const missing = proven.length - pods.output.trim().split('\n').length;
+      const missing = targetNodes.length - pods.output.trim().split('\n').length;
       if (waiting.length === 0 && missing === 0) return [];
-      watching = watchPod(node.layout, namespace, pods.output, waiting);
+      watchRequests = watchPod(node.layout, namespace, pods.output, waiting);
       const [logs] = await node.ask(
         [run(10, quickKubectl(node.layout, '-n', namespace, 'logs', '-l', 'app=barque-proof', '--tail=1', '--prefix'))],
         signal,

@@ -4,9 +4,9 @@ import { run } from '../../node/verbs.ts';
 import type { Nodes } from './probe.ts';
 import type { HealthProbe } from './probe.ts';
 
-/** The hosts that have an address on a NIC, by their names in the spec. */
+/** Finds the hosts that have this address on a NIC. Returns their names in the spec. */
 export async function holdersOf(nodes: Nodes, hosts: readonly string[], address: string, signal: AbortSignal): Promise<string[]> {
-  const held = await Promise.all(
+  const holdsAddress = await Promise.all(
     hosts.map(async (host) => {
       const node = nodes.get(host);
       if (!node) return false;
@@ -14,18 +14,18 @@ export async function holdersOf(nodes: Nodes, hosts: readonly string[], address:
       return answer.output.includes(` ${address}/`);
     }),
   );
-  return hosts.filter((_, i) => held[i]);
+  return hosts.filter((_, i) => holdsAddress[i]);
 }
 
 /**
- * Exactly one master has the VIP. Without one the API is unreachable; with two, requests go to either by chance
- * (split brain).
+ * Checks that exactly one master holds the VIP. With none the API is unreachable; with two, requests go to either one (split
+ * brain).
  */
 export const singleVip =
   (nodes: Nodes, { address, hosts }: Extract<HealthCheck, { name: 'single-vip' }>): HealthProbe =>
-  async (signal, saw) => {
+  async (signal, report) => {
     const holders = await holdersOf(nodes, hosts, address, signal);
-    saw?.(`${address}: ${holders.join(', ')}`);
+    report?.(`${address}: ${holders.join(', ')}`);
     if (holders.length === 1) return [];
     return [holders.length === 0 ? unmet('held-by-none', address) : unmet('held-by-several', `${address} ${holders.join(' ')}`)];
   };

@@ -10,22 +10,22 @@ import type { HealthProbe } from './probe.ts';
 
 const unit = 'etcd-aside';
 
-/** Starts a temporary member with the snapshot, tests that it serves the data of this cluster, and ends it. */
+/** Starts a temporary etcd member from the snapshot, checks that it serves this cluster's data, and stops it. */
 export function snapshotServes(
   node: Node,
   { pod, options, pki, kubeSystem, seconds }: Extract<HealthCheck, { name: 'snapshot-serves' }>,
 ): { look: HealthProbe; done: (signal: AbortSignal) => Promise<void> } {
-  const question = [node.layout.etcdctl, ...etcdctl(pki, 'https://127.0.0.1:22379'), 'get'];
-  const uid = run(10, [...question, '/registry/namespaces/kube-system', '--print-value-only']);
+  const etcdctlGet = [node.layout.etcdctl, ...etcdctl(pki, 'https://127.0.0.1:22379'), 'get'];
+  const readUid = run(10, [...etcdctlGet, '/registry/namespaces/kube-system', '--print-value-only']);
   let isFirst = true;
   return {
     look: async (signal) => {
-      // a member that an interrupted backup has left would answer with its own snapshot
+      // a member left over from an interrupted backup would serve that backup's snapshot
       if (isFirst) await node.ask([stop(unit)], signal);
       isFirst = false;
-      const program = pod === undefined ? node.layout.etcd : await programOf(node, pod, signal);
-      if (program === undefined) return [unmet('not-running', 'etcd')];
-      const [, found] = await node.ask([start(unit, 'backup', [...quietly(seconds), program, ...options]), uid], signal);
+      const binary = pod === undefined ? node.layout.etcd : await findEtcdBinary(node, pod, signal);
+      if (binary === undefined) return [unmet('not-running', 'etcd')];
+      const [, found] = await node.ask([start(unit, 'backup', [...quietly(seconds), binary, ...options]), readUid], signal);
       if (found.status !== 0) return [unmet('etcd-silent')];
       return found.output.includes(kubeSystem ?? 'kube-system') ? [] : [unmet('other-data')];
     },
@@ -35,11 +35,11 @@ export function snapshotServes(
   };
 }
 
-/** The path of etcd in the running container of a stacked member. It is linked statically, so it also runs on the host. */
-async function programOf(node: Node, pod: string, signal: AbortSignal): Promise<string | undefined> {
-  const questions = [idsQuery(node.layout, { namespace: 'kube-system', pod, container: 'etcd' }), startsQuery(node.layout)];
+/** Finds the etcd binary in a stacked member's running container. It is statically linked, so it also runs on the host. */
+async function findEtcdBinary(node: Node, pod: string, signal: AbortSignal): Promise<string | undefined> {
+  const queries = [idsQuery(node.layout, { namespace: 'kube-system', pod, container: 'etcd' }), startsQuery(node.layout)];
   const [ids, starts] = await node.ask(
-    questions.map(({ seconds, argv }) => run(seconds, argv)),
+    queries.map(({ seconds, argv }) => run(seconds, argv)),
     signal,
   );
   const [member] = runningOf(ids, starts);

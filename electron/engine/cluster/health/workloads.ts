@@ -16,16 +16,16 @@ import type { Diagnose } from './diagnose.ts';
 import { quickKubectl } from './kubernetes.ts';
 import type { HealthProbe } from './probe.ts';
 
-/** The workloads that a drain has evicted from a node have as many Ready pods as before it. */
+/** Checks that the workloads evicted from a node have as many Ready pods as before the drain. */
 export function workloadsAvailable(
   master: Node,
   { node, sharedWith }: Extract<HealthCheck, { name: 'workloads-available' }>,
 ): { readonly look: HealthProbe; readonly why: Diagnose } {
   let waiting: readonly WorkloadPod[] = [];
-  const look: HealthProbe = async (signal) => {
-    const [noted] = await master.ask([run(15, quickKubectl(master.layout, ...evictedQuery(node)))], signal);
-    if (noted.status !== 0) return [unmet('api-silent')];
-    const before = evictedIn(noted.output, Date.now());
+  const probe: HealthProbe = async (signal) => {
+    const [annotation] = await master.ask([run(15, quickKubectl(master.layout, ...evictedQuery(node)))], signal);
+    if (annotation.status !== 0) return [unmet('api-silent')];
+    const before = evictedIn(annotation.output, Date.now());
     if (Object.keys(before).length === 0) return [];
     const [listed, desired] = await master.ask(
       [run(60, quickKubectl(master.layout, ...workloadPodsQuery)), run(60, quickKubectl(master.layout, ...desiredReplicasQuery))],
@@ -35,11 +35,11 @@ export function workloadsAvailable(
     const pods = workloadPodsIn(listed.output);
     const shared =
       sharedWith && new Set(pods.filter((pod) => pod.node !== node && sharedWith.includes(pod.node)).map(workloadOf));
-    const short = shortfalls(before, pods, desired.output).filter(({ workload }) => shared?.has(workload) !== false);
-    waiting = pods.filter((pod) => !pod.isReady && short.some(({ workload }) => workload === workloadOf(pod)));
-    return bounded(short.map(({ workload, ready, wanted }) => unmet('fewer-ready', `${workload} ${ready}/${wanted}`)));
+    const degraded = shortfalls(before, pods, desired.output).filter(({ workload }) => shared?.has(workload) !== false);
+    waiting = pods.filter((pod) => !pod.isReady && degraded.some(({ workload }) => workload === workloadOf(pod)));
+    return bounded(degraded.map(({ workload, ready, wanted }) => unmet('fewer-ready', `${workload} ${ready}/${wanted}`)));
   };
-  const why: Diagnose = () =>
+  const diagnose: Diagnose = () =>
     Promise.resolve(waiting.slice(0, 20).map(({ namespace, name, state }) => `${namespace}/${name}: ${state}`));
-  return { look, why };
+  return { look: probe, why: diagnose };
 }

@@ -3,7 +3,7 @@ import { runningDirector } from '../../../../test/fixtures/directors.ts';
 import { MemoryNode } from '../../resources/memory-node.fixture.ts';
 import { lvsPool } from './pool.ts';
 
-test('names each master that is missing in the IPVS table of a director', async () => {
+test("reports each master that is missing from a director's IPVS table", async () => {
   const node = new MemoryNode();
   node.run = () => ({ status: 0, output: runningDirector(3, [11]).probeOutput ?? '' });
   const service = { address: '10.0.0.5', port: 6443 };

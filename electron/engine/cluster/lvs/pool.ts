@@ -5,14 +5,14 @@ import { run } from '../../node/verbs.ts';
 import { concurrently } from '../../util/concurrently.ts';
 import type { HealthProbe, Nodes } from '../health/probe.ts';
 
-/** Each director forwards to every master. */
+/** Checks that each LVS director forwards to every master. */
 export const lvsPool =
   (nodes: Nodes, { service, hosts, masters }: Extract<HealthCheck, { name: 'lvs-pool' }>): HealthProbe =>
-  async (signal, saw) => {
+  async (signal, report) => {
     const missing = await concurrently(hosts, hosts.length, async (host) => {
       const [answer] = (await nodes.get(host)?.ask([run(10, directors.probe.command)], signal)) ?? [];
       const pool = directors.backends(answer?.output ?? '', service) ?? [];
-      saw?.(`${host}: ${masters.filter((master) => pool.includes(master)).join(', ')}`);
+      report?.(`${host}: ${masters.filter((master) => pool.includes(master)).join(', ')}`);
       return masters.filter((master) => !pool.includes(master)).map((master) => unmet('not-in-pool', `${master}@${host}`));
     });
     return missing.flat();

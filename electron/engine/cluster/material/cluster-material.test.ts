@@ -31,11 +31,11 @@ beforeEach(async () => {
 });
 afterEach(() => rm(dir, { recursive: true }));
 
-const nobody = (name: string) => Promise.reject(new Error(`asked for ${name}`));
-const make = () => clusterMaterial({ workspace, site, secrets: nobody }, clock, signal);
+const noSecrets = (name: string) => Promise.reject(new Error(`asked for ${name}`));
+const ensure = () => clusterMaterial({ workspace, site, secrets: noSecrets }, clock, signal);
 
-/** A workspace after a deployment has started on hosts. */
-const begun = () => saveRecord(workspace.dir, recordAtBegin(site, undefined));
+/** Marks the workspace as one whose deployment has started on the hosts. */
+const startDeployment = () => saveRecord(workspace.dir, recordAtBegin(site, undefined));
 
 describe('the certificates and keys of a cluster', () => {
   test('do not exist before the first run', async () => {
@@ -43,84 +43,84 @@ describe('the certificates and keys of a cluster', () => {
   });
 
   test('are saved before they are returned, and stay the same afterwards', async () => {
-    const made = await make();
-    expect(await savedMaterial(workspace)).toEqual(made);
-    expect(await make()).toEqual(made);
+    const material = await ensure();
+    expect(await savedMaterial(workspace)).toEqual(material);
+    expect(await ensure()).toEqual(material);
   });
 
-  test('are separated: keys only in the vault, and even the certificates readable only for their owner', async () => {
-    const made = await make();
+  test('are stored apart: keys only in the vault, and certificates in files that only their owner can read', async () => {
+    const material = await ensure();
     const files = await readdir(workspace.pki);
-    expect(files.sort()).toEqual(Object.keys(made.certificates).sort());
+    expect(files.sort()).toEqual(Object.keys(material.certificates).sort());
     for (const file of files) {
       expect(await readFile(join(workspace.pki, file), 'utf8')).not.toMatch(/PRIVATE KEY/);
       expect((await stat(join(workspace.pki, file))).mode & 0o777).toBe(0o600);
     }
-    expect(await workspace.vault.names()).toEqual(Object.keys(made.secrets).sort());
+    expect(await workspace.vault.names()).toEqual(Object.keys(material.secrets).sort());
     expect(await workspace.vault.get(authority.key)).toContain('PRIVATE KEY');
   });
 
   test("do not include the operator's secrets in the same vault", async () => {
     await workspace.vault.set('ssh', 'a password');
-    await make();
+    await ensure();
     expect(Object.keys((await savedMaterial(workspace))?.secrets ?? {})).not.toContain('ssh');
   });
 
   test('do not include join credentials, which are signed when a node joins and are not saved', async () => {
-    const made = await make();
-    const names = [...Object.keys(made.secrets), ...Object.keys(made.certificates), ...(await workspace.vault.names())];
+    const material = await ensure();
+    const names = [...Object.keys(material.secrets), ...Object.keys(material.certificates), ...(await workspace.vault.names())];
     expect(names.filter((name) => name.startsWith('join.'))).toEqual([]);
-    expect(await joinCredential(made, site.spec, joining('w1'), clock)).toContain('server: https://10.0.0.5:6443');
+    expect(await joinCredential(material, site.spec, joining('w1'), clock)).toContain('server: https://10.0.0.5:6443');
   });
 
   test('include certificates for etcd on each master, in either topology', async () => {
-    expect(Object.keys((await make()).certificates)).toContain(pkiNames.etcdServer('m1').certificate);
+    expect(Object.keys((await ensure()).certificates)).toContain(pkiNames.etcdServer('m1').certificate);
     const stacked = siteWith({ masters: 1, workers: 0, topology: 'stacked', spec: { certificates } });
     const other = await createWorkspace(join(dir, 'stacked.barque'), stacked.spec.name, { spec: 'spec' });
-    const made = await clusterMaterial({ workspace: other, site: stacked, secrets: nobody }, clock, signal);
-    // keys are made in parallel, so their order varies
-    expect(new Set(Object.keys(made.certificates).filter((name) => name.startsWith('pki.etcd')))).toEqual(
+    const material = await clusterMaterial({ workspace: other, site: stacked, secrets: noSecrets }, clock, signal);
+    // keys are generated in parallel, so their order varies
+    expect(new Set(Object.keys(material.certificates).filter((name) => name.startsWith('pki.etcd')))).toEqual(
       new Set(['pki.etcd-ca.crt', ...['server', 'peer', 'healthcheck-client'].map((use) => `pki.etcd.m1.${use}.crt`)]),
     );
   });
 
-  test('are made again if the first run was killed while saving them, since no host has them yet', async () => {
-    const first = await make();
+  test('are regenerated if the first run was killed while saving them, since no host has them yet', async () => {
+    const first = await ensure();
     await rm(join(workspace.pki, authority.certificate));
     expect(await savedMaterial(workspace)).toBeUndefined();
-    const second = await make();
+    const second = await ensure();
     expect(second.certificates[authority.certificate]).not.toBe(first.certificates[authority.certificate]);
     expect(await savedMaterial(workspace)).toEqual(second);
   });
 
   test('are refused if a CA is lost after the deployment started on hosts, and never replaced', async () => {
-    await make();
-    await begun();
+    await ensure();
+    await startDeployment();
     await rm(join(workspace.pki, authority.certificate));
-    const error: unknown = await make().catch((e: unknown) => e);
+    const error: unknown = await ensure().catch((e: unknown) => e);
     expect(error instanceof ProblemError && error.problems[0].code).toBe('pki.authority-unusable');
   });
 
   test('are completed if saving one was interrupted, with the same CA', async () => {
-    const first = await make();
-    await begun();
+    const first = await ensure();
+    await startDeployment();
     await rm(join(workspace.pki, pkiNames.etcdClient.certificate));
-    const second = await make();
+    const second = await ensure();
     expect(second.certificates[pkiNames.etcdClient.certificate]).toContain('BEGIN CERTIFICATE');
     expect(second.certificates[pkiNames.etcdAuthority.certificate]).toBe(first.certificates[pkiNames.etcdAuthority.certificate]);
   });
 
   test('do not include other files in the directory', async () => {
-    const made = await make();
+    const material = await ensure();
     await writeFile(join(workspace.pki, `${authority.certificate}.0123456789ab.tmp`), 'half');
     await writeFile(join(workspace.pki, '.DS_Store'), '');
-    expect(await savedMaterial(workspace)).toEqual(made);
+    expect(await savedMaterial(workspace)).toEqual(material);
   });
 });
 
 describe("with a company's CA", () => {
   const secrets = new Map<string, string>();
-  let given: Site;
+  let siteWithParent: Site;
   beforeEach(async () => {
     const company = await createAuthority({
       commonName: 'Acme Root',
@@ -129,27 +129,27 @@ describe("with a company's CA", () => {
     });
     secrets.set('company-ca', company.key);
     const parent = { certificate: company.certificate, secret: 'company-ca' };
-    given = siteWith({ masters: 1, workers: 1, spec: { certificates: { ...certificates, parent } } });
+    siteWithParent = siteWith({ masters: 1, workers: 1, spec: { certificates: { ...certificates, parent } } });
   });
-  const asked: string[] = [];
-  const secretOf = (name: string) => {
-    asked.push(name);
+  const requestedSecrets: string[] = [];
+  const readSecret = (name: string) => {
+    requestedSecrets.push(name);
     const value = secrets.get(name);
     return value === undefined ? Promise.reject(new Error(name)) : Promise.resolve(value);
   };
 
-  test('its key is read once and not saved', async () => {
-    const made = await clusterMaterial({ workspace, site: given, secrets: secretOf }, clock, signal);
-    expect(await clusterMaterial({ workspace, site: given, secrets: secretOf }, clock, signal)).toEqual(made);
-    expect(asked).toEqual(['company-ca']);
-    const kept = await workspace.vault.getAll(await workspace.vault.names());
-    expect(Object.values(kept)).not.toContain(secrets.get('company-ca'));
-    expect(describeCertificate(made.certificates[authority.certificate] ?? '').issuer).toBe('CN=Acme Root');
+  test("reads the CA's key once and does not save it", async () => {
+    const material = await clusterMaterial({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal);
+    expect(await clusterMaterial({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal)).toEqual(material);
+    expect(requestedSecrets).toEqual(['company-ca']);
+    const stored = await workspace.vault.getAll(await workspace.vault.names());
+    expect(Object.values(stored)).not.toContain(secrets.get('company-ca'));
+    expect(describeCertificate(material.certificates[authority.certificate] ?? '').issuer).toBe('CN=Acme Root');
   });
 
-  test("a warning is given if it expires early, and none without a company's CA", async () => {
-    const made = await clusterMaterial({ workspace, site: given, secrets: secretOf }, clock, signal);
-    expect(materialFindings(given.spec, made).map((f) => f.problem.code)).toEqual(['pki.parent-ends']);
-    expect(materialFindings(site.spec, made)).toEqual([]);
+  test("warns if the CA expires early, and not without a company's CA", async () => {
+    const material = await clusterMaterial({ workspace, site: siteWithParent, secrets: readSecret }, clock, signal);
+    expect(materialFindings(siteWithParent.spec, material).map((f) => f.problem.code)).toEqual(['pki.parent-ends']);
+    expect(materialFindings(site.spec, material)).toEqual([]);
   });
 });

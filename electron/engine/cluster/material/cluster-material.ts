@@ -28,33 +28,33 @@ import { fingerprintOf } from './encryption-key.ts';
 export interface MaterialContext {
   readonly workspace: Workspace;
   readonly site: Site;
-  /** Asks for the key of the company's CA, if the cluster's CAs have to be signed by it. */
+  /** Provides the key of the company's CA, if it has to sign the cluster's CAs. */
   readonly secrets: Secrets;
-  /** The key for Secrets that the masters have already. */
+  /** The encryption key for Secrets that the masters already use. */
   readonly keyInUse?: string | undefined;
   /** The result of `whileMakingKeys`. */
   readonly keys?: KeySource;
 }
 
 /** The keys that every new cluster needs: three CAs, the service accounts' and the administrator's. */
-const FIRST_KEYS = 5;
+const BASE_KEY_COUNT = 5;
 
 /**
- * Does `work`, such as looking at the hosts. If the workspace has no certificates yet, keys for them are made meanwhile: an RSA key takes
- * a quarter of a second.
+ * Runs `work`, such as probing the hosts. If the workspace has no certificates yet, generates their keys meanwhile: an RSA key
+ * takes a quarter of a second.
  */
 export async function whileMakingKeys<T>(
   { pki }: Workspace,
   { certificates, nodes }: ClusterSpec,
   work: () => Promise<T>,
 ): Promise<[T, KeySource]> {
-  const count = (await certificateNames(pki)).length === 0 ? FIRST_KEYS + 2 * nodes.length : 0;
-  const ended = new AbortController();
-  const keys = keysAhead(certificates.algorithm, count, ended.signal);
+  const count = (await listCertificateFiles(pki)).length === 0 ? BASE_KEY_COUNT + 2 * nodes.length : 0;
+  const abort = new AbortController();
+  const keys = keysAhead(certificates.algorithm, count, abort.signal);
   try {
     return [await work(), keys];
   } finally {
-    ended.abort();
+    abort.abort();
   }
 }
 
@@ -67,7 +67,7 @@ export async function clusterMaterial(context: MaterialContext, clock: Date, sig
   const { workspace, site } = context;
   const existing = await savedMaterial(workspace);
   const joining = site.nodes.filter((node) => node.identity === undefined && node !== site.first);
-  const leaves = wantedLeaves(site, new Set(joining.map(({ name }) => name)), stageOf(site), newGroups(site));
+  const leaves = wantedLeaves(site, new Set(joining.map(({ name }) => name)), leafStage(site), newGroups(site));
   const pki = await ensurePki(existing, wantedPki(context, leaves, clock), clock, signal);
   if (context.keyInUse !== undefined) pki.secrets[encryptionKey] = context.keyInUse;
   if (site.spec.hardening === 'strict') pki.secrets[encryptionKey] ??= randomBytes(32).toString('base64');
@@ -76,20 +76,20 @@ export async function clusterMaterial(context: MaterialContext, clock: Date, sig
 }
 
 /**
- * The same certificates and keys, with those made anew whose names a changed setting is part of. The result is not saved: that is for when the
- * change begins, since what is saved is what the hosts are expected to have.
+ * Reissues the certificates whose names depend on a changed setting. The result is saved only when the change begins, because the
+ * hosts are expected to have the saved certificates.
  */
 export const renamedMaterial = (
-  kept: ClusterPki,
+  saved: ClusterPki,
   context: MaterialContext,
   clock: Date,
   signal: AbortSignal,
 ): Promise<ClusterPki> => {
   const leaves = renamedLeaves(context.site).map((leaf) => ({ ...leaf, anew: 'in-time' as const }));
-  return leaves.length === 0 ? Promise.resolve(kept) : ensurePki(kept, wantedPki(context, leaves, clock), clock, signal);
+  return leaves.length === 0 ? Promise.resolve(saved) : ensurePki(saved, wantedPki(context, leaves, clock), clock, signal);
 };
 
-function wantedPki({ site, secrets: secretOf, keys }: MaterialContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
+function wantedPki({ site, secrets: readSecret, keys }: MaterialContext, leaves: WantedPki['leaves'], clock: Date): WantedPki {
   const { spec } = site;
   const { algorithm, validity, parent } = spec.certificates;
   return {
@@ -100,8 +100,8 @@ function wantedPki({ site, secrets: secretOf, keys }: MaterialContext, leaves: W
     parent: parent && {
       certificate: parent.certificate,
       read: async () => {
-        const key = await secretOf(parent.secret);
-        const passphrase = parent.passphrase === undefined ? undefined : await secretOf(parent.passphrase);
+        const key = await readSecret(parent.secret);
+        const passphrase = parent.passphrase === undefined ? undefined : await readSecret(parent.passphrase);
         return readParent({ certificate: parent.certificate, key, passphrase }, clock);
       },
     },
@@ -111,31 +111,34 @@ function wantedPki({ site, secrets: secretOf, keys }: MaterialContext, leaves: W
 const newGroups = ({ scope }: Site): LeafGroup[] =>
   scope.kind === 'follow' && scope.settings.has('registry') ? ['registry'] : [];
 
-const stageOf = ({ scope }: Site): LeafStage => (scope.kind === 'follow' ? 'standing' : scope.founded ? 'founding' : 'preparing');
+const leafStage = ({ scope }: Site): LeafStage =>
+  scope.kind === 'follow' ? 'standing' : scope.founded ? 'founding' : 'preparing';
 
 /** Saves new certificates and keys; they are synced to disk when the promise resolves. */
 export async function saveMaterial(workspace: Workspace, pki: ClusterPki, existing: ClusterPki | undefined): Promise<void> {
-  const isNew = (now: Readonly<Record<string, string>>, before: Readonly<Record<string, string>> | undefined) =>
-    Object.entries(now).filter(([name, value]) => before?.[name] !== value);
-  // keys first: a certificate without its key would be useless, while a key without its certificate is only made again
-  const secrets = isNew(pki.secrets, existing?.secrets);
+  const changedEntries = (current: Readonly<Record<string, string>>, before: Readonly<Record<string, string>> | undefined) =>
+    Object.entries(current).filter(([name, value]) => before?.[name] !== value);
+  // keys first: a certificate without its key is useless, while a key without its certificate is simply regenerated
+  const secrets = changedEntries(pki.secrets, existing?.secrets);
   // Secrets in earlier backups can only be read with the key that is replaced
   const replaced = secrets.some(([name]) => name === encryptionKey) ? existing?.secrets[encryptionKey] : undefined;
   if (replaced !== undefined) secrets.push([`backup.encryption-${fingerprintOf(replaced)}`, replaced]);
   if (secrets.length > 0) await workspace.vault.setAll(Object.fromEntries(secrets));
   await Promise.all(
-    isNew(pki.certificates, existing?.certificates).map(([name, pem]) => writeDurably(join(workspace.pki, name), pem, 0o600)),
+    changedEntries(pki.certificates, existing?.certificates).map(([name, pem]) =>
+      writeDurably(join(workspace.pki, name), pem, 0o600),
+    ),
   );
 }
 
 /**
- * Deletes the certificates and keys of nodes that have left. A host that takes the name of one gets new keys: the former host may still
- * have the old ones.
+ * Deletes the certificates and keys of removed nodes. A host that reuses such a name gets new keys, because the former host may
+ * still have the old ones.
  */
 export async function forgetNodes({ pki, vault }: Workspace, nodes: readonly string[]): Promise<void> {
   const names = nodes.flatMap(namesOfNode);
   if (names.length === 0) return;
-  // certificates first: a key without its certificate is only made again
+  // certificates first: a key without its certificate is simply regenerated
   await Promise.all(names.map(({ certificate }) => rm(join(pki, certificate), { force: true })));
   const secrets = names.flatMap(({ key, kubeconfig }) => (kubeconfig === undefined ? [key] : [key, kubeconfig]));
   await vault.remove([...secrets, ...nodes.map(nodeTrustKey)]);
@@ -147,13 +150,13 @@ const { etcdAuthority, kubernetesAuthority, frontProxyAuthority, serviceAccount 
 const authorities = [etcdAuthority, kubernetesAuthority, frontProxyAuthority, serviceAccount].map((names) => names.certificate);
 
 /**
- * The certificates and keys of earlier runs; undefined before the first. If saving the CAs was interrupted before anything was
- * started on a host, they are ignored, since nobody trusts them yet. Later `ensurePki` has to refuse them.
+ * Loads the certificates and keys of earlier runs; undefined before the first. Partly saved CAs are ignored if nothing has
+ * started on a host, since nothing trusts them yet. After that, `ensurePki` must reject them.
  */
 export async function savedMaterial(workspace: Workspace): Promise<ClusterPki | undefined> {
   await refuseForgotten(workspace.dir);
   const { pki, vault } = workspace;
-  const files = await certificateNames(pki);
+  const files = await listCertificateFiles(pki);
   const complete = authorities.every((name) => files.includes(name));
   if (!complete && !(await isBegun(workspace.dir))) return undefined;
   const names = (await vault.names()).filter(isMaterial);
@@ -163,24 +166,24 @@ export async function savedMaterial(workspace: Workspace): Promise<ClusterPki | 
   return { certificates: await savedCertificates(workspace), secrets };
 }
 
-const certificateNames = async (pki: string): Promise<string[]> => {
+const listCertificateFiles = async (pki: string): Promise<string[]> => {
   const names = await readdir(pki).catch((error: unknown) => Promise.reject(unusable(pki, error)));
   return names.filter((name) => certificateFile.test(name)).sort();
 };
 
-/** The certificates that the workspace keeps, as PEM by name; the vault stays locked. */
+/** Loads the workspace's certificates as PEM, by name, without unlocking the vault. */
 export async function savedCertificates({ pki }: Pick<Workspace, 'pki'>): Promise<Readonly<Record<string, string>>> {
-  const files = await certificateNames(pki);
-  const read = await Promise.all(files.map(async (name) => [name, await readOwn(join(pki, name))] as const));
-  return Object.fromEntries(read.flatMap(([name, pem]) => (pem === undefined ? [] : [[name, pem] as const])));
+  const files = await listCertificateFiles(pki);
+  const entries = await Promise.all(files.map(async (name) => [name, await readOwn(join(pki, name))] as const));
+  return Object.fromEntries(entries.flatMap(([name, pem]) => (pem === undefined ? [] : [[name, pem] as const])));
 }
 
-/** Warnings about the existing CAs: the company's CA expires before the cluster's should. */
+/** Warns if the company's CA expires before the specified validity of the cluster's CAs ends. */
 export function materialFindings({ certificates: { parent, validity } }: ClusterSpec, pki: ClusterPki): readonly Finding[] {
-  const own = pki.certificates[etcdAuthority.certificate];
-  if (!parent || own === undefined) return [];
-  const made = describe(own).notBefore;
-  return parentWarnings(parent.certificate, validity.authorities, made).map((found) => ({
+  const etcdCa = pki.certificates[etcdAuthority.certificate];
+  if (!parent || etcdCa === undefined) return [];
+  const issuedAt = describe(etcdCa).notBefore;
+  return parentWarnings(parent.certificate, validity.authorities, issuedAt).map((found) => ({
     check: 'certificates',
     ...warning(found),
   }));

@@ -2,32 +2,52 @@ import { type DeferredValue, deferredName } from '../../../../shared/model/conte
 import type { EtcdMemberName } from '../../../../shared/model/etcd-member.ts';
 import { joiningNode } from '../../../../shared/model/pki-names.ts';
 import type { ClusterPki } from '../../secrets/pki/cluster-pki.ts';
+import type { EtcdClientPki } from '../../../../shared/plan/resources/health-check.ts';
+import { problem, ProblemError } from '../../../../shared/problems/problem.ts';
+import { initialClusterWith } from '../../../../shared/cluster/health/etcd-members.ts';
+import type { Node } from '../../node/node.ts';
+import { membershipNow } from '../../resources/etcd-member.ts';
 
-/** The sources of values that a plan only names. */
+/** The sources of deferred values, which a plan refers to only by name. */
 export interface Material {
   readonly pki: () => ClusterPki;
   /** Signs the join credential of a node, by its name in the spec; absent if no node joins. */
   readonly joinBy?: ((node: string) => Promise<string>) | undefined;
-  /** The present members of etcd, in the form that a joining member needs; absent if no member joins. */
+  /** Returns a joining etcd member's `initial-cluster` value; absent if no member joins. */
   readonly membersWith?: ((member: EtcdMemberName) => Promise<string | undefined>) | undefined;
 }
 
-/** Resolves deferred values, at the last moment before they are sent. */
+/** Creates the function that resolves deferred values just before they are sent. */
 export const materialOf =
-  (material: Material) =>
+  (sources: Material) =>
   async (part: DeferredValue): Promise<string> => {
-    const value = await valueOf(part, material);
+    const value = await resolveValue(part, sources);
     // a plan only refers to values that were created before, so this is a bug
     if (value === undefined) throw new Error(`no ${deferredName(part)}`);
     return part.encoding === 'base64' ? Buffer.from(value).toString('base64') : value;
   };
 
-async function valueOf(part: DeferredValue, { pki, joinBy, membersWith }: Material): Promise<string | undefined> {
+async function resolveValue(part: DeferredValue, { pki, joinBy, membersWith }: Material): Promise<string | undefined> {
   if ('membersWith' in part) return membersWith?.(part.membersWith);
-  return 'secret' in part ? secretOf(part.secret, pki(), joinBy) : pki().certificates[part.certificate];
+  return 'secret' in part ? resolveSecret(part.secret, pki(), joinBy) : pki().certificates[part.certificate];
 }
 
-async function secretOf(name: string, pki: ClusterPki, joinBy: Material['joinBy']): Promise<string | undefined> {
+async function resolveSecret(name: string, pki: ClusterPki, joinBy: Material['joinBy']): Promise<string | undefined> {
   const node = joiningNode(name);
   return node === undefined || joinBy === undefined ? pki.secrets[name] : await joinBy(node);
+}
+
+/**
+ * Builds a joining etcd member's `initial-cluster` value from the current members, queried on a master that already has one.
+ * @throws {ProblemError} `cluster.silent` if it has no quorum
+ */
+export async function membersWith(
+  member: EtcdMemberName,
+  master: Node,
+  pki: EtcdClientPki,
+  signal: AbortSignal,
+): Promise<string> {
+  const membership = await membershipNow(master, pki, signal);
+  if (membership === undefined) throw new ProblemError(problem('cluster.silent', { said: [`${master.host}: etcd`] }));
+  return initialClusterWith(member, membership.members);
 }

@@ -7,7 +7,7 @@ import { nodeTrust } from './node-trust.ts';
 import { FileVault } from '../../secrets/file-vault.ts';
 import { newKeyPair } from '../../ssh/ssh-key-pair.ts';
 
-test('SSH keys for nodes are made once, kept only in the vault, and only if the spec wants them', async () => {
+test("the nodes' SSH keys are generated once, stored only in the vault, and only with mutualTrust", async () => {
   const dir = await mkdtemp(join(tmpdir(), 'barque-trust-'));
   try {
     const vault = new FileVault(join(dir, 'vault.json'));
@@ -21,7 +21,7 @@ test('SSH keys for nodes are made once, kept only in the vault, and only if the 
     expect(new Set(all?.publicKeys.values()).size).toBe(4);
     for (const key of all?.publicKeys.values() ?? []) expect(key).toMatch(/^ecdsa-sha2-nistp256 [\w+/]+=*$/);
     expect(await vault.names()).toEqual(wanted.nodes.map(({ name }) => `pki.ssh.${name}.key`).sort());
-    // the key that an earlier version made stays
+    // a key that an earlier version generated is kept
     const earlier = newKeyPair('ed25519');
     await vault.setAll({ 'pki.ssh.m1.key': earlier.private });
     expect((await nodeTrust({ vault }, wanted))?.publicKeys.get('m1')).toBe(earlier.public.trim());

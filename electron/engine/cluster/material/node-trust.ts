@@ -13,20 +13,20 @@ export interface NodeTrust {
 }
 
 /**
- * The SSH keys of the nodes; missing ones are created and kept in the vault. Undefined if the spec does not want trust between
- * nodes.
+ * Returns the nodes' SSH keys, generating missing ones and storing them in the vault. Undefined unless the spec sets
+ * `mutualTrust`.
  */
 export async function nodeTrust({ vault }: Pick<Workspace, 'vault'>, spec: ClusterSpec): Promise<NodeTrust | undefined> {
   if (!spec.mutualTrust) return undefined;
   const names = spec.nodes.map(({ name }) => [name, nodeTrustKey(name)] as const);
-  const kept = await vault.getAll(names.map(([, key]) => key));
-  const made = names.flatMap(([, key]) => (kept[key] === undefined ? [[key, newKeyPair().private] as const] : []));
-  if (made.length > 0) await vault.setAll(Object.fromEntries(made));
-  const secrets = { ...kept, ...Object.fromEntries(made) };
-  return { publicKeys: new Map(names.map(([name, key]) => [name, publicKeyOf(secrets[key] ?? '')])), secrets };
+  const stored = await vault.getAll(names.map(([, key]) => key));
+  const generated = names.flatMap(([, key]) => (stored[key] === undefined ? [[key, newKeyPair().private] as const] : []));
+  if (generated.length > 0) await vault.setAll(Object.fromEntries(generated));
+  const secrets = { ...stored, ...Object.fromEntries(generated) };
+  return { publicKeys: new Map(names.map(([name, key]) => [name, derivePublicKey(secrets[key] ?? '')])), secrets };
 }
 
-function publicKeyOf(pem: string): string {
+function derivePublicKey(pem: string): string {
   const key = ssh2.utils.parseKey(pem);
   if (key instanceof Error) throw key;
   return `${key.type} ${key.getPublicSSH().toString('base64')}`;

@@ -9,30 +9,29 @@ import { registryUrl } from '../../../../shared/components/registry/external/def
 import { jsonIn } from '../../../../shared/model/text/json.ts';
 import type { Dial } from '../../ssh/transport.ts';
 
-// Facts: https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md and
+// See https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md and
 // https://distribution.github.io/distribution/spec/auth/token/
 
 export type ExternalRegistry = RegistrySettings<'external'>;
 
-/** The time limit for one answer, and its largest size. */
-const patienceMs = 15_000;
-const largest = 64 * 1024;
-/** How long a large body may make no progress: the system holds back megabytes of it, which a slow line takes a while for. */
-const stillMs = 120_000;
+/** The timeout and the maximum size of one response. */
+const responseTimeoutMs = 15_000;
+const maxResponseBytes = 64 * 1024;
+/** How long a large upload may stall: the OS buffers megabytes of it, which take a while to drain over a slow link. */
+const stallTimeoutMs = 120_000;
 
-/** An answer of a registry. */
 export interface RegistryResponse {
   readonly status: number;
   readonly headers: IncomingHttpHeaders;
   readonly body: Buffer;
 }
-/** Bytes that are not held in memory. */
+/** A request body that is streamed instead of held in memory. */
 export interface Large {
   readonly length: number;
   readonly read: () => AsyncIterable<Buffer>;
 }
 
-/** A request. A large body is read while it is sent. */
+/** A request to a registry. */
 export interface RegistryRequest {
   readonly method: 'GET' | 'HEAD' | 'POST' | 'PATCH' | 'PUT' | 'DELETE';
   readonly body?: Buffer | Large;
@@ -40,7 +39,7 @@ export interface RegistryRequest {
   readonly headers?: Readonly<Record<string, string>>;
 }
 
-/** Why a registry does not serve. */
+/** A registry failure, classified by its outcome. */
 export class Verdict extends Error {
   constructor(
     readonly outcome: RegistryAnswer['outcome'],
@@ -51,11 +50,11 @@ export class Verdict extends Error {
 }
 
 /** Sends a request to the registry. `path` begins with a slash. */
-export type RegistryClient = (asked: RegistryRequest, path: string) => Promise<RegistryResponse>;
+export type RegistryClient = (registryRequest: RegistryRequest, path: string) => Promise<RegistryResponse>;
 
-/** The type of a manifest in the format of OCI. */
+/** The media type of an OCI image manifest. */
 export const manifestType = 'application/vnd.oci.image.manifest.v1+json';
-/** Why a request was refused. */
+/** Converts an unexpected response into an error. */
 export function refusedBy({ status, body }: RegistryResponse): Verdict {
   const detail = `HTTP ${status} ${body.toString('utf8').slice(0, 300)}`;
   if (status === 401) return new Verdict('login', detail);
@@ -78,111 +77,112 @@ export interface RegistryConnection {
   readonly signal: AbortSignal;
 }
 
-/** Sends a request with the login that the registry wants: a password, or a token that is requested with it. */
-export function registryClient(line: RegistryConnection): RegistryClient {
-  const { registry, login } = line;
+/** Creates a client that authenticates as the registry demands: with a password, or with a bearer token requested with it. */
+export function registryClient(connection: RegistryConnection): RegistryClient {
+  const { registry, login } = connection;
   const basic = login && `Basic ${basicOf(login)}`;
-  const here = new URL(registryUrl(registry));
+  const baseUrl = new URL(registryUrl(registry));
   let authorization: string | undefined;
-  return async (asked, path) => {
-    // not relative to it: after two slashes another host's name would follow, and get the login
-    const url = new URL(`${here.origin}${path}`);
-    const first = await exchange(line, url, asked, authorization);
+  return async (registryRequest, path) => {
+    // not resolved as a relative URL: a path that starts with two slashes would send the credentials to another host
+    const url = new URL(`${baseUrl.origin}${path}`);
+    const first = await roundTrip(connection, url, registryRequest, authorization);
     if (first.status !== 401) return first;
     const challenge = first.headers['www-authenticate'] ?? '';
-    const realm = parameter(challenge, 'realm');
+    const realm = challengeParameter(challenge, 'realm');
     if (!/^bearer\b/i.test(challenge) || realm === undefined) authorization = basic;
-    else authorization = await tokenFrom(new URL(realm, here), challenge);
+    else authorization = await fetchToken(new URL(realm, baseUrl), challenge);
     if (authorization === undefined) return first;
-    const said = await exchange(line, url, asked, authorization);
-    return said.status === 401 && basic !== undefined ? await meant(said, basic) : said;
+    const response = await roundTrip(connection, url, registryRequest, authorization);
+    return response.status === 401 && basic !== undefined ? await reclassifyUnauthorized(response, basic) : response;
   };
 
-  /** Harbor answers 401 to a known account too, if that lacks a right or there is no such project. */
-  async function meant(said: RegistryResponse, basic: string): Promise<RegistryResponse> {
-    const greeted = await exchange(line, new URL('/v2/', here), { method: 'GET' }, basic);
-    if (greeted.status !== 200) return said;
-    return { ...said, status: /project \S+ not found/i.test(said.body.toString('utf8')) ? 404 : 403 };
+  /** Harbor also returns 401 to a valid account if a permission or the project is missing. Maps those cases to 403 and 404. */
+  async function reclassifyUnauthorized(response: RegistryResponse, basic: string): Promise<RegistryResponse> {
+    const ping = await roundTrip(connection, new URL('/v2/', baseUrl), { method: 'GET' }, basic);
+    if (ping.status !== 200) return response;
+    return { ...response, status: /project \S+ not found/i.test(response.body.toString('utf8')) ? 404 : 403 };
   }
 
-  async function tokenFrom(realm: URL, challenge: string): Promise<string | undefined> {
-    // the login is only sent to hosts that the spec names, and not over HTTP if the registry uses HTTPS
-    if (realm.hostname !== here.hostname && realm.hostname !== registry.tokenHost)
-      throw new Verdict('login', `it sends to ${realm.hostname} for a token, which is not registry.tokenHost`);
-    if (here.protocol === 'https:' && realm.protocol !== 'https:')
-      throw new Verdict('login', `it sends to ${realm.host} for a token, without TLS`);
+  async function fetchToken(realm: URL, challenge: string): Promise<string | undefined> {
+    // credentials are only sent to hosts that the spec names, and not over HTTP if the registry uses HTTPS
+    if (realm.hostname !== baseUrl.hostname && realm.hostname !== registry.tokenHost)
+      throw new Verdict('login', `the token service is on ${realm.hostname}, which is not registry.tokenHost`);
+    if (baseUrl.protocol === 'https:' && realm.protocol !== 'https:')
+      throw new Verdict('login', `the token service on ${realm.host} does not use TLS`);
     for (const name of ['service', 'scope']) {
-      const value = parameter(challenge, name);
+      const value = challengeParameter(challenge, name);
       if (value !== undefined) realm.searchParams.set(name, value);
     }
-    const { status, body } = await exchange(line, realm, { method: 'GET' }, basic);
+    const { status, body } = await roundTrip(connection, realm, { method: 'GET' }, basic);
     if (status !== 200) throw new Verdict('login', `HTTP ${status} for a token`);
-    const { data } = token.safeParse(jsonIn(body.toString()));
+    const { data } = tokenResponse.safeParse(jsonIn(body.toString()));
     const found = data?.token ?? data?.access_token;
     return found === undefined ? undefined : `Bearer ${found}`;
   }
 }
 
-const token = z.object({ token: z.string().optional(), access_token: z.string().optional() });
-const parameter = (challenge: string, name: string) => new RegExp(`[ ,]${name}="([^"]*)"`, 'i').exec(challenge)?.[1];
+const tokenResponse = z.object({ token: z.string().optional(), access_token: z.string().optional() });
+const challengeParameter = (challenge: string, name: string) => new RegExp(`[ ,]${name}="([^"]*)"`, 'i').exec(challenge)?.[1];
 
 /** Sends one request over its own connection. */
-async function exchange(
+async function roundTrip(
   { registry, dial, signal }: RegistryConnection,
   url: URL,
-  asked: RegistryRequest,
+  registryRequest: RegistryRequest,
   authorization?: string,
 ): Promise<RegistryResponse> {
-  const silent = new AbortController();
+  const timeout = new AbortController();
   // a registry may copy a large layer when its upload is finished
-  const isLarge = asked.method === 'PUT' || (asked.body !== undefined && !Buffer.isBuffer(asked.body));
-  const watch = setTimeout(() => silent.abort(new Error('silent')), isLarge ? stillMs : patienceMs);
-  const over = AbortSignal.any([signal, silent.signal]);
+  const isLarge =
+    registryRequest.method === 'PUT' || (registryRequest.body !== undefined && !Buffer.isBuffer(registryRequest.body));
+  const timer = setTimeout(() => timeout.abort(new Error('timed out')), isLarge ? stallTimeoutMs : responseTimeoutMs);
+  const combinedSignal = AbortSignal.any([signal, timeout.signal]);
   const port = Number(url.port || (url.protocol === 'https:' ? 443 : 80));
-  let plain: Duplex | undefined;
+  let socket: Duplex | undefined;
   try {
-    plain = await dial({ address: url.hostname, port }, over);
-    plain.on('error', () => undefined);
+    socket = await dial({ address: url.hostname, port }, combinedSignal);
+    socket.on('error', () => undefined);
     // a token service on another host may have a public certificate
     const ca =
       registry.ca === undefined ? undefined : [registry.ca, ...(url.hostname === registry.address ? [] : rootCertificates)];
-    const stream = url.protocol === 'https:' ? await secured(plain, url.hostname, ca, over) : plain;
-    return await ask(stream, url, asked, authorization, over, () => void watch.refresh());
+    const stream = url.protocol === 'https:' ? await startTls(socket, url.hostname, ca, combinedSignal) : socket;
+    return await sendRequest(stream, url, registryRequest, authorization, combinedSignal, () => void timer.refresh());
   } finally {
-    clearTimeout(watch);
-    plain?.destroy();
+    clearTimeout(timer);
+    socket?.destroy();
   }
 }
 
-function secured(plain: Duplex, servername: string, ca: string[] | undefined, signal: AbortSignal): Promise<Duplex> {
+function startTls(socket: Duplex, servername: string, ca: string[] | undefined, signal: AbortSignal): Promise<Duplex> {
   return new Promise((resolve, reject) => {
     const isName = !/^[\d.]+$/.test(servername);
     const tls = connectTls({
-      socket: plain,
+      socket,
       host: servername,
       ...(isName ? { servername } : {}),
       ...(ca === undefined ? {} : { ca }),
     });
-    const abort = () => reject(new Error('silent'));
+    const abort = () => reject(new Error('timed out'));
     signal.addEventListener('abort', abort, { once: true });
     tls.once('secureConnect', () => resolve(tls));
     tls.on('error', (error: Error) =>
-      reject(new Verdict('code' in error && isOfTrust(error.code) ? 'untrusted' : 'unreachable', error.message)),
+      reject(new Verdict('code' in error && isTrustError(error.code) ? 'untrusted' : 'unreachable', error.message)),
     );
   });
 }
 
 /** Error codes of OpenSSL and Node for untrusted certificates, for wrong names, and for servers without TLS. */
-const isOfTrust = (code: unknown): boolean =>
+const isTrustError = (code: unknown): boolean =>
   typeof code === 'string' && /CERT|SIGNATURE|ALTNAME|ISSUER|WRONG_VERSION|EPROTO/.test(code);
 
-function ask(
+function sendRequest(
   stream: Duplex,
   url: URL,
-  { method, body, type, headers: own }: RegistryRequest,
+  { method, body, type, headers: extraHeaders }: RegistryRequest,
   authorization: string | undefined,
   signal: AbortSignal,
-  isGoing: () => void,
+  onProgress: () => void,
 ): Promise<RegistryResponse> {
   return new Promise((resolve, reject) => {
     const agent = new Agent({ keepAlive: false });
@@ -194,38 +194,41 @@ function ask(
       ...(authorization === undefined ? {} : { authorization }),
       ...(type === undefined ? {} : { 'content-type': type }),
       'content-length': body?.length ?? 0,
-      ...own,
+      ...extraHeaders,
     };
-    let isAnswered = false;
-    const asking = request({ agent, method, path: `${url.pathname}${url.search}`, headers, signal }, (answer) => {
-      isAnswered = true;
+    let hasResponse = false;
+    const outgoing = request({ agent, method, path: `${url.pathname}${url.search}`, headers, signal }, (incoming) => {
+      hasResponse = true;
       const chunks: Buffer[] = [];
       let size = 0;
-      answer.on('data', (chunk: Buffer) => {
+      incoming.on('data', (chunk: Buffer) => {
         size += chunk.length;
-        if (size > largest) answer.destroy(new Verdict('corrupt', `an answer of more than ${largest} bytes`));
+        if (size > maxResponseBytes)
+          incoming.destroy(new Verdict('corrupt', `a response of more than ${maxResponseBytes} bytes`));
         else chunks.push(chunk);
       });
-      answer.once('error', reject);
-      answer.once('close', () => reject(new Error('closed in its answer')));
-      answer.once('end', () => resolve({ status: answer.statusCode ?? 0, headers: answer.headers, body: Buffer.concat(chunks) }));
+      incoming.once('error', reject);
+      incoming.once('close', () => reject(new Error('connection closed during the response')));
+      incoming.once('end', () =>
+        resolve({ status: incoming.statusCode ?? 0, headers: incoming.headers, body: Buffer.concat(chunks) }),
+      );
     });
-    // without a listener Node would only close the connection, and nobody would ever be told
-    asking.once('upgrade', (answer) => reject(new Verdict('corrupt', `HTTP ${answer.statusCode ?? 0}`)));
+    // without a listener, Node.js would just close the connection and the promise would never settle
+    outgoing.once('upgrade', (incoming) => reject(new Verdict('corrupt', `HTTP ${incoming.statusCode ?? 0}`)));
     // the connection may close before its answer is read
-    asking.once('close', () => {
-      if (!isAnswered) reject(new Error('closed without an answer'));
+    outgoing.once('close', () => {
+      if (!hasResponse) reject(new Error('connection closed without a response'));
     });
-    asking.once('error', reject);
-    if (body === undefined || Buffer.isBuffer(body)) asking.end(body);
-    else pipeline(Readable.from(noting(body.read(), isGoing)), asking).catch(reject);
+    outgoing.once('error', reject);
+    if (body === undefined || Buffer.isBuffer(body)) outgoing.end(body);
+    else pipeline(Readable.from(withProgress(body.read(), onProgress)), outgoing).catch(reject);
   });
 }
 
-/** Tells of each chunk that is taken. */
-async function* noting(content: AsyncIterable<Buffer>, isGoing: () => void): AsyncIterable<Buffer> {
+/** Calls `onProgress` for each chunk that is consumed. */
+async function* withProgress(content: AsyncIterable<Buffer>, onProgress: () => void): AsyncIterable<Buffer> {
   for await (const chunk of content) {
-    isGoing();
+    onProgress();
     yield chunk;
   }
 }

@@ -12,15 +12,15 @@ import { externalRegistry, registryAskedBy } from './login.ts';
 const { signal } = new AbortController();
 const login = { user: 'robot$barque', secret: 'harbor' };
 const spec = { registry: registrySpec.parse({ kind: 'external', address: 'harbor.corp', project: 'k8s', login }) };
-const keeper = (given: readonly (readonly [string, string])[]) => {
-  const secrets = new Secrets(new Map(given), { get: () => Promise.resolve(undefined) }, undefined, signal);
+const secretSource = (values: readonly (readonly [string, string])[]) => {
+  const secrets = new Secrets(new Map(values), { get: () => Promise.resolve(undefined) }, undefined, signal);
   return { secrets: secrets.get, conceal: secrets.conceal, hide: maskGrowing(secrets.seen) };
 };
 
-describe("the login of the customer's registry", () => {
-  test('is in no journal: neither its password nor the HTTP header made from it', async () => {
-    const { hide, ...reading } = keeper([['harbor', 'Hx7']]);
-    const found = await externalRegistry(spec, reading);
+describe("the external registry's login", () => {
+  test('is masked in the journal, including the HTTP header derived from its password', async () => {
+    const { hide, ...source } = secretSource([['harbor', 'Hx7']]);
+    const found = await externalRegistry(spec, source);
     const authorization = found?.late[registryAuthorization] ?? '';
     expect(Buffer.from(authorization, 'base64').toString()).toBe('robot$barque:Hx7');
     const folder = await mkdtemp(join(tmpdir(), 'barque-login-'));
@@ -37,17 +37,17 @@ describe("the login of the customer's registry", () => {
     }
   });
 
-  test('does not exist if the registry belongs to the cluster, or there is none', async () => {
+  test('is undefined for an in-cluster registry or none', async () => {
     const cluster = { registry: registrySpec.parse({ kind: 'cluster' }) };
     for (const none of [{ registry: undefined }, cluster]) {
-      expect(await externalRegistry(none, keeper([]))).toBeUndefined();
-      expect(await registryAskedBy(none, keeper([]))).toBeUndefined();
+      expect(await externalRegistry(none, secretSource([]))).toBeUndefined();
+      expect(await registryAskedBy(none, secretSource([]))).toBeUndefined();
     }
   });
 
-  test('with a missing password makes a deployment fail, and is reported by a survey', async () => {
-    await expect(externalRegistry(spec, keeper([]))).rejects.toMatchObject({ problems: [{ code: 'secrets.missing' }] });
-    const ask = await registryAskedBy(spec, keeper([]));
-    expect(await ask?.({ dial: undefined }, signal)).toEqual({ outcome: 'no-secret', detail: '' });
+  test('fails a deployment if its password is missing, while a survey only reports that', async () => {
+    await expect(externalRegistry(spec, secretSource([]))).rejects.toMatchObject({ problems: [{ code: 'secrets.missing' }] });
+    const probe = await registryAskedBy(spec, secretSource([]));
+    expect(await probe?.({ dial: undefined }, signal)).toEqual({ outcome: 'no-secret', detail: '' });
   });
 });

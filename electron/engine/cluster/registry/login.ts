@@ -9,11 +9,11 @@ import type { Secrets } from '../../ssh/secrets.ts';
 import { probeRegistry } from './probe.ts';
 import type { ExternalRegistry } from './client.ts';
 
-/** The customer's registry with its login. */
+/** An external registry with its login. */
 export interface RegistryLogin {
   readonly registry: ExternalRegistry;
   readonly password: string | undefined;
-  /** The values that the nodes' configuration files need, by name. */
+  /** The deferred values that the nodes' configuration files need, by name. */
   readonly late: Readonly<Record<string, string>>;
 }
 
@@ -24,7 +24,7 @@ export interface SecretKeeper {
 }
 
 /**
- * Reads the login of the customer's registry. Its forms in HTTP headers and in configuration files are masked from then on.
+ * Reads the external registry's login. Its encoded forms in HTTP headers and configuration files are masked from then on.
  * @throws {ProblemError} `secrets.missing`
  */
 export async function externalRegistry(
@@ -47,18 +47,21 @@ export async function askRegistry(
   facts: Map<string, HostFacts>,
   signal: AbortSignal,
 ): Promise<void> {
-  await concurrently([...facts], nodes.size, async ([name, found]) => {
-    facts.set(name, { ...found, registry: await probeRegistry(registry, nodes.get(name)?.dial, password, signal) });
+  await concurrently([...facts], nodes.size, async ([name, hostFacts]) => {
+    facts.set(name, { ...hostFacts, registry: await probeRegistry(registry, nodes.get(name)?.dial, password, signal) });
   });
 }
 
 /** Tests the registry through one host. */
 export type AskedBy = (host: Pick<Node, 'dial'>, signal: AbortSignal) => Promise<RegistryAnswer>;
 
-/** How to test the customer's registry from each host of a spec, if there is one. A missing password is also a result. */
-export async function registryAskedBy(spec: Pick<ClusterSpec, 'registry'>, keeper: SecretKeeper): Promise<AskedBy | undefined> {
+/** Creates a probe of the external registry, if the spec has one. A missing password becomes the probe's result. */
+export async function registryAskedBy(
+  spec: Pick<ClusterSpec, 'registry'>,
+  secretSource: SecretKeeper,
+): Promise<AskedBy | undefined> {
   try {
-    const login = await externalRegistry(spec, keeper);
+    const login = await externalRegistry(spec, secretSource);
     return login && (({ dial }, signal) => probeRegistry(login.registry, dial, login.password, signal));
   } catch (error) {
     if (!(error instanceof ProblemError) || error.problems[0].code !== 'secrets.missing') throw error;

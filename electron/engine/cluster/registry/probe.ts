@@ -15,8 +15,8 @@ import {
 } from './client.ts';
 
 /**
- * Pushes an image of a few bytes into the customer's registry, pulls it back and deletes it if that is allowed. The connections
- * go through the host, but the login is only sent inside them by this program, so the host never sees it.
+ * Pushes a tiny image to the external registry, pulls it back, and deletes it if that is allowed. Connections are tunnelled
+ * through the host, but Barque itself sends the credentials inside them, so the host never sees them.
  */
 export async function probeRegistry(
   registry: ExternalRegistry,
@@ -31,13 +31,13 @@ export async function probeRegistry(
     return { outcome: 'served', detail: '' };
   } catch (error) {
     signal.throwIfAborted();
-    // a registry may repeat parts of the request
-    return answerOf(error, mask(login ? [login.password, basicOf(login)] : []));
+    // a registry may echo parts of the request
+    return classifyError(error, mask(login ? [login.password, basicOf(login)] : []));
   }
 }
 
-function answerOf(error: unknown, hide: Mask): RegistryAnswer {
-  const detail = (text: string) => hide(evidenceOf(text).join(' ')).slice(0, 500);
+function classifyError(error: unknown, maskSecrets: Mask): RegistryAnswer {
+  const detail = (text: string) => maskSecrets(evidenceOf(text).join(' ')).slice(0, 500);
   if (error instanceof Verdict) return { outcome: error.outcome, detail: detail(error.message) };
   if (error instanceof ProblemError) {
     const [{ code, evidence = [] }] = error.problems;
@@ -49,45 +49,48 @@ function answerOf(error: unknown, hide: Mask): RegistryAnswer {
 
 const sha256 = (bytes: Buffer) => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 
-async function pushAndPull(ask: RegistryClient, { project }: ExternalRegistry): Promise<void> {
+async function pushAndPull(client: RegistryClient, { project }: ExternalRegistry): Promise<void> {
   const repository = `${project}/barque-probe`;
   const config = Buffer.from('{}');
   const layer = randomBytes(32);
-  const described = (mediaType: string, bytes: Buffer) => ({ mediaType, digest: sha256(bytes), size: bytes.length });
+  const descriptor = (mediaType: string, bytes: Buffer) => ({ mediaType, digest: sha256(bytes), size: bytes.length });
   const manifest = Buffer.from(
     JSON.stringify({
       schemaVersion: 2,
       mediaType: manifestType,
-      config: described('application/vnd.oci.image.config.v1+json', config),
-      layers: [described('application/vnd.oci.image.layer.v1.tar', layer)],
+      config: descriptor('application/vnd.oci.image.config.v1+json', config),
+      layers: [descriptor('application/vnd.oci.image.layer.v1.tar', layer)],
     }),
   );
-  for (const blob of [config, layer]) await pushBlob(ask, repository, blob);
-  const at = `/v2/${repository}/manifests/${sha256(manifest)}`;
-  const put = await ask({ method: 'PUT', body: manifest, type: manifestType }, at);
+  for (const blob of [config, layer]) await pushBlob(client, repository, blob);
+  const manifestPath = `/v2/${repository}/manifests/${sha256(manifest)}`;
+  const put = await client({ method: 'PUT', body: manifest, type: manifestType }, manifestPath);
   if (put.status !== 201) throw refusedBy(put);
   try {
-    const pulled = [await ask({ method: 'GET' }, at), await ask({ method: 'GET' }, `/v2/${repository}/blobs/${sha256(layer)}`)];
+    const pulled = [
+      await client({ method: 'GET' }, manifestPath),
+      await client({ method: 'GET' }, `/v2/${repository}/blobs/${sha256(layer)}`),
+    ];
     for (const [i, wanted] of [manifest, layer].entries()) {
       const found = pulled[i];
-      // one that keeps its layers in an object storage looks for them before it leads there
+      // a registry backed by object storage checks that the layer exists before it redirects
       if (i === 1 && found?.status === 307) continue;
       if (found?.status !== 200 || !found.body.equals(wanted)) throw new Verdict('corrupt', `GET: ${found?.status ?? 'nothing'}`);
     }
   } finally {
     // if deleting is not allowed, a few bytes remain
-    await ask({ method: 'DELETE' }, at).catch(() => undefined);
+    await client({ method: 'DELETE' }, manifestPath).catch(() => undefined);
   }
 }
 
-async function pushBlob(ask: RegistryClient, repository: string, bytes: Buffer): Promise<void> {
-  const begun = await ask({ method: 'POST' }, `/v2/${repository}/blobs/uploads/`);
-  const { location } = begun.headers;
-  if (begun.status !== 202 || location === undefined) throw refusedBy(begun);
-  // the registry chooses the upload URL, but it must be on the same host, since the login is only for that
+async function pushBlob(client: RegistryClient, repository: string, bytes: Buffer): Promise<void> {
+  const upload = await client({ method: 'POST' }, `/v2/${repository}/blobs/uploads/`);
+  const { location } = upload.headers;
+  if (upload.status !== 202 || location === undefined) throw refusedBy(upload);
+  // use only the path of the registry's upload URL, so that the credentials go to no other host
   const { pathname, searchParams } = new URL(location, 'http://registry');
   searchParams.set('digest', sha256(bytes));
-  const put = await ask(
+  const put = await client(
     { method: 'PUT', body: bytes, type: 'application/octet-stream' },
     `${pathname}?${searchParams.toString()}`,
   );

@@ -11,7 +11,7 @@ import type { ExternalRegistry } from './client.ts';
 const digestOf = (bytes: Buffer) => `sha256:${createHash('sha256').update(bytes).digest('hex')}`;
 const { signal } = new AbortController();
 
-/** The blobs of a bundle, in chunks as a bundle gives them. */
+/** The fake bundle's blobs, which it streams in chunks like a real one. */
 const blobs = new Map<string, Buffer>();
 const blob = (content: string | Buffer) => {
   const bytes = Buffer.from(content);
@@ -34,26 +34,26 @@ const image = (name: string, layers: readonly ReturnType<typeof blob>[], arch: I
   ...blob(JSON.stringify({ of: `${name} ${arch}`, config: layers[0] })),
 });
 
-/** A registry by the OCI distribution specification, with one project and a login. */
+/** A fake registry that follows the OCI distribution specification, with one project and a login. */
 let server: Server;
 let registry: ExternalRegistry;
 let stored: Map<string, Buffer>;
 let manifests: Map<string, { readonly type: string; readonly body: Buffer }>;
 let received: number;
-/** Ends the connection of an upload after so many bytes. */
-let cutAfter: number[];
-/** Whether it forgets an upload that was cut, as Distribution does. */
-let forgets: boolean;
+/** Drops the connection of an upload after this many bytes. */
+let dropAfter: number[];
+/** Whether the registry discards an interrupted upload, as Distribution does. */
+let discardsUploads: boolean;
 beforeEach(async () => {
   stored = new Map();
   manifests = new Map();
   received = 0;
-  cutAfter = [];
-  forgets = false;
+  dropAfter = [];
+  discardsUploads = false;
   const uploads = new Map<string, Buffer[]>();
   server = createServer((request, response) => {
     const { socket } = request;
-    answer(request, uploads).then(
+    handleRequest(request, uploads).then(
       ([status, headers = {}, body]) => response.writeHead(status, headers).end(body),
       () => socket.destroy(),
     );
@@ -71,9 +71,9 @@ afterEach(async () => {
   await new Promise((resolve) => server.close(resolve));
 });
 
-type Answer = [status: number, headers?: Record<string, string>, body?: Buffer];
-/** @throws if the line is cut */
-async function answer(request: IncomingMessage, uploads: Map<string, Buffer[]>): Promise<Answer> {
+type FakeResponse = [status: number, headers?: Record<string, string>, body?: Buffer];
+/** @throws to drop the connection */
+async function handleRequest(request: IncomingMessage, uploads: Map<string, Buffer[]>): Promise<FakeResponse> {
   const url = new URL(request.url ?? '/', 'http://registry');
   if (request.headers.authorization !== `Basic ${Buffer.from('robot:secret').toString('base64')}`)
     return [401, { 'www-authenticate': 'Basic realm="r"' }];
@@ -81,8 +81,10 @@ async function answer(request: IncomingMessage, uploads: Map<string, Buffer[]>):
   if (repository === '') return [404];
   const body: Buffer[] = [];
   if (kind === 'manifests' && request.method !== 'PUT') {
-    const held = manifests.get(`${repository}:${rest}`);
-    return held ? [200, { 'docker-content-digest': digestOf(held.body), 'content-type': held.type }, held.body] : [404];
+    const manifest = manifests.get(`${repository}:${rest}`);
+    return manifest
+      ? [200, { 'docker-content-digest': digestOf(manifest.body), 'content-type': manifest.type }, manifest.body]
+      : [404];
   }
   if (kind === 'manifests') {
     for await (const chunk of request) if (Buffer.isBuffer(chunk)) body.push(chunk);
@@ -91,31 +93,31 @@ async function answer(request: IncomingMessage, uploads: Map<string, Buffer[]>):
   }
   const content = stored.get(`${repository} ${rest}`);
   if (rest.startsWith('sha256:')) return content ? [200, {}, content] : [404];
-  const at = (id: string) => ({ location: `/v2/${repository}/blobs/uploads/${id}?state=x` });
+  const locationHeader = (id: string) => ({ location: `/v2/${repository}/blobs/uploads/${id}?state=x` });
   if (request.method === 'POST') {
     const { mount, from } = Object.fromEntries(url.searchParams);
-    const there = stored.get(`${from ?? ''} ${mount ?? ''}`);
-    if (there) stored.set(`${repository} ${mount ?? ''}`, there);
-    if (there) return [201];
+    const mounted = stored.get(`${from ?? ''} ${mount ?? ''}`);
+    if (mounted) stored.set(`${repository} ${mount ?? ''}`, mounted);
+    if (mounted) return [201];
     const id = String(uploads.size);
     uploads.set(id, []);
-    return [202, at(id)];
+    return [202, locationHeader(id)];
   }
   const id = rest.replace('uploads/', '');
   const upload = uploads.get(id) ?? [];
   const length = () => upload.reduce((sum, chunk) => sum + chunk.length, 0);
-  if (request.method === 'GET' && forgets) return [404];
-  if (request.method === 'GET') return [204, { ...at(id), range: `0-${length() - 1}` }];
+  if (request.method === 'GET' && discardsUploads) return [404];
+  if (request.method === 'GET') return [204, { ...locationHeader(id), range: `0-${length() - 1}` }];
   if (request.method === 'PATCH') {
-    const cut = cutAfter.shift() ?? Infinity;
+    const limit = dropAfter.shift() ?? Infinity;
     const from = received;
     for await (const chunk of request) {
       if (!Buffer.isBuffer(chunk)) continue;
       upload.push(chunk);
       received += chunk.length;
-      if (received - from > cut) throw new Error('cut');
+      if (received - from > limit) throw new Error('cut');
     }
-    return [202, at(id)];
+    return [202, locationHeader(id)];
   }
   const whole = Buffer.concat(upload);
   const digest = url.searchParams.get('digest') ?? '';
@@ -131,41 +133,41 @@ const push = (images: readonly ImagePart[], change: Partial<PushOptions> = {}, f
     ...change,
   });
 
-test('images are put where nodes ask for them; what is there is not sent again', async () => {
+test('pushes images under the names that nodes pull, and skips what the registry already has', async () => {
   const shared = blob('a layer of both');
   const images = [image('registry.k8s.io/pause:3.10', [blob('config'), shared]), image('docker.io/library/busybox:1', [shared])];
-  const told: number[] = [];
-  const pushed = await push(images, { onProgress: ({ done }) => told.push(done) });
+  const progress: number[] = [];
+  const pushed = await push(images, { onProgress: ({ done }) => progress.push(done) });
   expect([...manifests.keys()].sort()).toEqual(['k8s/library/busybox:1', 'k8s/pause:3.10']);
   expect(stored.get(`k8s/library/busybox ${shared.digest}`)?.toString()).toBe('a layer of both');
   const total = images.reduce((sum, { size, blobs: of }) => sum + size + of.reduce((n, one) => n + one.size, 0), 0);
   expect(pushed).toMatchObject({ images: 2, sent: total - pushed.present });
-  expect(told.at(-1)).toBe(total);
+  expect(progress.at(-1)).toBe(total);
   const before = received;
   expect(await push(images)).toMatchObject({ sent: 0, present: total });
   expect(received).toBe(before);
 });
 
-test('an upload goes on where the line was cut', async () => {
+test('resumes an upload after the connection drops', async () => {
   const layer = blob(Buffer.alloc(3_000_000, 'abcdefg'));
-  cutAfter = [1_000_000, 500_000];
+  dropAfter = [1_000_000, 500_000];
   const pushed = await push([image('own/app:1', [layer])]);
   expect(stored.get(`k8s/app ${layer.digest}`)?.equals(blobs.get(layer.digest) ?? Buffer.alloc(0))).toBe(true);
   expect(received).toBe(layer.size);
   expect(pushed.sent).toBe(layer.size + (manifests.get('k8s/app:1')?.body.length ?? 0));
 });
 
-test('a registry that forgets an upload when the line is cut gets it again from its beginning', async () => {
+test('restarts an upload from the beginning if the registry discarded it when the connection dropped', async () => {
   const layer = blob(Buffer.alloc(2_000_000, 'abcdefg'));
-  forgets = true;
-  cutAfter = [1_000_000];
+  discardsUploads = true;
+  dropAfter = [1_000_000];
   const pushed = await push([image('own/app:1', [layer])]);
   expect(stored.get(`k8s/app ${layer.digest}`)?.length).toBe(layer.size);
   expect(received).toBeGreaterThan(layer.size + 1_000_000);
   expect(pushed.sent).toBe(layer.size + (manifests.get('k8s/app:1')?.body.length ?? 0));
 });
 
-test('only two large layers are under way at a time, so that a cut line loses little', async () => {
+test('uploads at most two large layers at a time, so that a dropped connection loses little', async () => {
   const images = ['a', 'b', 'c', 'd'].map((name) => image(`own/${name}:1`, [blob(Buffer.alloc(largeLayer + 1, name))]));
   const reading = { now: 0, most: 0 };
   const counting = {
@@ -181,7 +183,7 @@ test('only two large layers are under way at a time, so that a cut line loses li
   expect([stored.size, reading.most <= 2]).toEqual([4, true]);
 });
 
-test('images of several architectures get one name', async () => {
+test('images of several architectures share one tag through an index', async () => {
   const both = [image('own/app:1', [blob('a')]), image('own/app:1', [blob('b')], 'arm64')];
   await push(both);
   const { type = '', body = '' } = manifests.get('k8s/app:1') ?? {};
@@ -192,25 +194,25 @@ test('images of several architectures get one name', async () => {
   for (const { digest } of both) expect(manifests.has(`k8s/app:${digest}`)).toBe(true);
 });
 
-/** A version of an image for an architecture, with a configuration that says which. */
+/** Creates a version of an image whose configuration names its architecture. */
 const app = (arch: ImagePart['arch'], version = 1) =>
   image('own/app:1', [blob(JSON.stringify({ architecture: arch, os: 'linux', version }))], arch);
-const expectNamed = (...images: readonly ImagePart[]) =>
+const expectIndex = (...images: readonly ImagePart[]) =>
   expect(JSON.parse(manifests.get('k8s/app:1')?.body.toString() ?? '')).toMatchObject({
     manifests: images.map(({ digest, size, arch }) => ({ digest, size, platform: { architecture: arch, os: 'linux' } })),
   });
 
-test('a bundle for another architecture adds its images, and takes none away from the nodes that use the first', async () => {
+test('a bundle for another architecture adds its images to the index and keeps the existing ones', async () => {
   await push([app('amd64')]);
   await push([app('arm64')]);
-  expectNamed(app('amd64'), app('arm64'));
+  expectIndex(app('amd64'), app('arm64'));
   expect(await push([app('amd64')])).toMatchObject({ images: 1 });
-  expectNamed(app('amd64'), app('arm64'));
+  expectIndex(app('amd64'), app('arm64'));
   await push([app('amd64', 2)]);
-  expectNamed(app('arm64'), app('amd64', 2));
+  expectIndex(app('arm64'), app('amd64', 2));
 });
 
-test('a newer image for the same architecture takes the place of the one before', async () => {
+test('a newer image for the same architecture replaces the previous one', async () => {
   await push([app('amd64')]);
   await push([app('amd64', 2)]);
   expect(digestOf(manifests.get('k8s/app:1')?.body ?? Buffer.alloc(0))).toBe(app('amd64', 2).digest);
@@ -218,15 +220,19 @@ test('a newer image for the same architecture takes the place of the one before'
 
 test.each<[string, () => Partial<PushOptions>, string]>([
   ['a wrong password', () => ({ login: { user: 'robot', password: 'wrong' } }), 'login'],
-  ['a project that is not there', () => ({ registry: { ...registry, project: 'other' } }), 'project'],
-  ['nobody there, at once,', () => ({ dial: () => Promise.reject(new Error('refused')), patienceMs: 600_000 }), 'unreachable'],
-])('%s is reported as that', async (_, change, outcome) => {
+  ['a missing project', () => ({ registry: { ...registry, project: 'other' } }), 'project'],
+  [
+    'a refused first connection, without retrying',
+    () => ({ dial: () => Promise.reject(new Error('refused')), patienceMs: 600_000 }),
+    'unreachable',
+  ],
+])('reports %s', async (_, change, outcome) => {
   const failed = await push([image('own/app:1', [blob('a')])], change()).catch((error: unknown) => error);
   expect(failed).toBeInstanceOf(ProblemError);
   expect(failed).toMatchObject({ problems: [{ code: 'check.registry', params: { outcome } }] });
 });
 
-test('a manifest that is not the one in the bundle is not pushed', async () => {
+test("does not push a manifest whose digest differs from the bundle's", async () => {
   const one = image('own/app:1', [blob('a')]);
   blobs.set(one.digest, Buffer.from('{"of":"somebody else"}'));
   await expect(push([one])).rejects.toThrow('corrupt');

@@ -21,21 +21,21 @@ import {
   Verdict,
 } from './client.ts';
 
-// Facts: https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md#pushing-blobs
+// See https://github.com/opencontainers/distribution-spec/blob/v1.1.0/spec.md#pushing-blobs
 
 /** How many images are pushed at the same time. */
-const parallel = 4;
-/** And how many layers of each: a registry hashes a layer that has arrived, and the line would wait for that. */
-const layersAtOnce = 3;
+const parallelImages = 4;
+/** How many layers of each image are pushed concurrently: the link would otherwise idle while the registry hashes a layer. */
+const parallelLayers = 3;
 /**
- * How many large layers are sent at the same time, of all images. Two fill a line, and Distribution forgets every upload that is under
- * way when the line is cut.
+ * How many large layers are uploaded concurrently, across all images. Two saturate a link, and Distribution discards every upload
+ * in progress when the connection drops.
  */
-const largeAtOnce = 2;
+const parallelLargeLayers = 2;
 /** The size above which a layer is large, in bytes. */
 export const largeLayer = 8 * 2 ** 20;
-/** How long a line may be cut before a push gives up, in ms. */
-const patience = 5 * 60_000;
+/** How long a push retries without progress before it fails. */
+const defaultRetryTimeoutMs = 5 * 60_000;
 
 /** What was pushed, in bytes. */
 export interface Pushed {
@@ -47,13 +47,13 @@ export interface Pushed {
 
 export interface PushOptions extends RegistryConnection {
   readonly onProgress: (progress: { readonly done: number; readonly total: number }) => void;
-  /** How long a line may be cut; shorter in tests. */
+  /** Overrides the retry timeout, for tests. */
   readonly patienceMs?: number;
 }
 
 /**
- * Puts images of a bundle into the customer's registry, under the names by which nodes ask it for them. What it has already is not sent. After
- * a cut line the layer that was interrupted continues, or is sent again if the registry has forgotten its beginning.
+ * Pushes a bundle's images to the external registry, under the names that nodes pull. Skips what the registry already has. After
+ * a dropped connection, the interrupted layer is resumed, or restarted if the registry has discarded it.
  * @throws {ProblemError} `check.registry`; those of `Bundle.verify` for the images' manifests
  */
 export async function pushImages(
@@ -67,80 +67,80 @@ export async function pushImages(
     images.map(({ digest }) => digest),
     { signal },
   );
-  const counted = { sent: 0, present: 0, total: 0 };
-  for (const image of images) counted.total += layersOf(image).reduce((sum, layer) => sum + bundle.size(layer), image.size);
+  const totals = { sent: 0, present: 0, total: 0 };
+  for (const image of images) totals.total += layersOf(image).reduce((sum, layer) => sum + bundle.size(layer), image.size);
   const count = (what: 'sent' | 'present', bytes: number) => {
-    counted[what] += bytes;
-    onProgress({ done: counted.sent + counted.present, total: counted.total });
+    totals[what] += bytes;
+    onProgress({ done: totals.sent + totals.present, total: totals.total });
   };
-  const line = { hasWorked: false, slotForLarge: slots(largeAtOnce) };
-  /** Where the registry has a blob since this push: it can take it from there for other images. */
-  const there = new Map<string, Promise<string>>();
-  // images of the same name are those of several architectures
+  const link = { hasResponded: false, slotForLarge: slots(parallelLargeLayers) };
+  /** The repository that each blob was pushed to, from which other repositories can mount it. */
+  const blobRepositories = new Map<string, Promise<string>>();
+  // images with the same name differ in architecture
   const names = new Map<string, ImagePart[]>();
   for (const image of images) names.set(image.name, [...(names.get(image.name) ?? []), image]);
   try {
-    await concurrently([...names], parallel, async ([name, parts]) => {
+    await concurrently([...names], parallelImages, async ([name, parts]) => {
       const [host, ...path] = repositoryOf(name).split('/');
-      // nodes ask the registry for its own images by their names as they are
+      // nodes pull the registry's own images by their unchanged names
       const repository = [...(host === authority(registry) ? [] : [registry.project]), ...path].join('/');
-      // a token is for one repository
-      const to = {
+      // one client per repository, because a token is scoped to one
+      const target = {
         ...options,
-        ask: patientlyAsked(registryClient(options), () => (line.hasWorked = true)),
-        line,
+        client: withOverloadErrors(registryClient(options), () => (link.hasResponded = true)),
+        link,
         repository,
         count,
       };
       const tag = tagOf(name);
-      const held = await whileCut(to)(() => imagesUnder(to.ask, repository, tag));
-      const others = held.filter(({ platform }) => !parts.some(({ arch }) => isFor(arch, platform)));
-      const isAlone = parts.length === 1 && others.length === 0;
+      const existing = await withRetry(target)(() => imagesUnder(target.client, repository, tag));
+      const others = existing.filter(({ platform }) => !parts.some(({ arch }) => matchesPlatform(arch, platform)));
+      const isSinglePlatform = parts.length === 1 && others.length === 0;
       for (const part of parts) {
-        await concurrently(layersOf(part), layersAtOnce, async (digest) => {
-          const elsewhere = await there.get(digest)?.catch(() => undefined);
-          const pushing = pushBlob(bundle, digest, elsewhere, to).then(() => repository);
-          there.set(digest, pushing);
+        await concurrently(layersOf(part), parallelLayers, async (digest) => {
+          const mountFrom = await blobRepositories.get(digest)?.catch(() => undefined);
+          const pushing = pushBlob(bundle, digest, mountFrom, target).then(() => repository);
+          blobRepositories.set(digest, pushing);
           await pushing;
         });
-        await pushManifest(bundle, part, isAlone ? tag : part.digest, to);
+        await pushManifest(bundle, part, isSinglePlatform ? tag : part.digest, target);
       }
-      const isNamed = parts.every((part) => held.some(({ digest }) => digest === part.digest));
-      if (!isAlone && !isNamed) await pushIndex(parts, others, tag, to);
+      const isIndexed = parts.every((part) => existing.some(({ digest }) => digest === part.digest));
+      if (!isSinglePlatform && !isIndexed) await pushIndex(parts, others, tag, target);
     });
   } catch (error) {
     signal.throwIfAborted();
     if (error instanceof ProblemError && error.problems[0].code !== 'ssh.unreachable') throw error;
-    // a registry may repeat parts of the request
-    const hide = mask(login ? [login.password, basicOf(login)] : []);
-    const detail = hide(evidenceOf(error instanceof Error ? error.message : String(error)).join(' ')).slice(0, 500);
+    // a registry may echo parts of the request
+    const maskSecrets = mask(login ? [login.password, basicOf(login)] : []);
+    const detail = maskSecrets(evidenceOf(error instanceof Error ? error.message : String(error)).join(' ')).slice(0, 500);
     const outcome = error instanceof Verdict && error.outcome !== 'served' ? error.outcome : 'unreachable';
     const params = { outcome, registry: authority(registry), project: registry.project };
     throw new ProblemError(problem('check.registry', params, { evidence: [detail] }));
   }
-  return { images: names.size, sent: counted.sent, present: counted.present };
+  return { images: names.size, sent: totals.sent, present: totals.present };
 }
 
 /** The digests of an image's configuration and layers. */
 const layersOf = ({ blobs }: ImagePart): string[] => [...new Set(blobs.map(({ digest }) => digest))];
 
-/** An overloaded registry is like one that does not answer: it is asked again. */
-const patientlyAsked =
-  (ask: RegistryClient, hasAnswered: () => void): RegistryClient =>
-  async (...asked) => {
-    const said = await ask(...asked);
-    hasAnswered();
-    if (said.status === 429 || said.status >= 500) throw new Verdict('unreachable', `HTTP ${said.status}`);
-    return said;
+/** Treats an overloaded registry as unreachable, so that the request is retried. */
+const withOverloadErrors =
+  (client: RegistryClient, onResponse: () => void): RegistryClient =>
+  async (...args) => {
+    const response = await client(...args);
+    onResponse();
+    if (response.status === 429 || response.status >= 500) throw new Verdict('unreachable', `HTTP ${response.status}`);
+    return response;
   };
 
 const tagOf = (name: string): string => name.slice(name.lastIndexOf(':') + 1);
 
 interface Target extends PushOptions {
-  readonly ask: RegistryClient;
-  readonly line: {
-    /** Whether the registry has answered yet: nobody waits for a wrong address. */
-    readonly hasWorked: boolean;
+  readonly client: RegistryClient;
+  readonly link: {
+    /** Whether the registry has ever responded. If not, the address may be wrong, and nothing is retried. */
+    readonly hasResponded: boolean;
     readonly slotForLarge: ReturnType<typeof slots>;
   };
   readonly repository: string;
@@ -150,56 +150,58 @@ interface Target extends PushOptions {
 async function pushBlob(
   bundle: Pick<Bundle, 'open' | 'size'>,
   digest: string,
-  elsewhere: string | undefined,
-  to: Target,
+  mountFrom: string | undefined,
+  target: Target,
 ): Promise<void> {
-  const { ask, repository, count } = to;
+  const { client, repository, count } = target;
   const size = bundle.size(digest);
   const path = `/v2/${repository}/blobs`;
-  const lasting = whileCut(to);
-  const held = await lasting(() => ask({ method: 'HEAD' }, `${path}/${digest}`));
-  // 307: it is there, in an object storage
-  if (held.status === 200 || held.status === 307) {
+  const retry = withRetry(target);
+  const head = await retry(() => client({ method: 'HEAD' }, `${path}/${digest}`));
+  // 307: the blob exists in object storage
+  if (head.status === 200 || head.status === 307) {
     count('present', size);
     return;
   }
-  const mount = elsewhere === undefined ? '' : `?${new URLSearchParams({ mount: digest, from: elsewhere }).toString()}`;
-  const begin = (how = '') => ask({ method: 'POST' }, `${path}/uploads/${how}`);
-  const begun = await lasting(() => begin(mount));
-  if (begun.status === 201) {
+  const mount = mountFrom === undefined ? '' : `?${new URLSearchParams({ mount: digest, from: mountFrom }).toString()}`;
+  const startUpload = (queryString = '') => client({ method: 'POST' }, `${path}/uploads/${queryString}`);
+  const started = await retry(() => startUpload(mount));
+  if (started.status === 201) {
     count('present', size);
     return;
   }
-  if (begun.status !== 202) throw refusedBy(begun);
-  let at = uploadIn(begun);
+  if (started.status !== 202) throw refusedBy(started);
+  let uploadPath = parseUploadPath(started);
   let offset = 0;
-  /** After a cut line: how much the registry has kept. Distribution, on which Harbor is built, forgets an upload that was cut. */
-  const keptOf = async (): Promise<number> => {
-    const now = await ask({ method: 'GET' }, at);
-    const last = Number(/^(?:bytes=)?0-(\d+)$/.exec(now.headers.range ?? '')?.[1] ?? 0);
-    // Distribution says `0-0` of an empty upload too
-    if (now.status === 204 && last > 0) {
-      at = uploadIn(now, at);
+  /**
+   * Returns the offset to resume from after a dropped connection. Distribution, and so Harbor, discards an interrupted upload.
+   */
+  const findResumeOffset = async (): Promise<number> => {
+    const uploadStatus = await client({ method: 'GET' }, uploadPath);
+    const last = Number(/^(?:bytes=)?0-(\d+)$/.exec(uploadStatus.headers.range ?? '')?.[1] ?? 0);
+    // Distribution also reports `0-0` for an empty upload
+    if (uploadStatus.status === 204 && last > 0) {
+      uploadPath = parseUploadPath(uploadStatus, uploadPath);
       return last + 1;
     }
-    const anew = await begin();
-    if (anew.status !== 202) throw refusedBy(anew);
-    at = uploadIn(anew);
+    const restarted = await startUpload();
+    if (restarted.status !== 202) throw refusedBy(restarted);
+    uploadPath = parseUploadPath(restarted);
     return 0;
   };
-  const moveTo = (reached: number) => {
-    count('sent', reached - offset);
-    offset = reached;
+  const moveTo = (progress: number) => {
+    count('sent', progress - offset);
+    offset = progress;
   };
-  const free = size > largeLayer ? await to.line.slotForLarge() : undefined;
-  await lasting(
+  const releaseSlot = size > largeLayer ? await target.link.slotForLarge() : undefined;
+  await retry(
     async () => {
-      const from = offset === 0 ? 0 : await keptOf();
+      const from = offset === 0 ? 0 : await findResumeOffset();
       moveTo(from);
       const read = async function* () {
-        // a login that is refused makes it begin again
+        // the body is sent again after an authentication challenge
         moveTo(from);
-        for await (const chunk of after(bundle.open(digest), from)) {
+        for await (const chunk of skipBytes(bundle.open(digest), from)) {
           moveTo(offset + chunk.length);
           yield chunk;
         }
@@ -207,21 +209,21 @@ async function pushBlob(
       if (from === size) return;
       const headers = { 'content-range': `${from}-${size - 1}` };
       const body = { length: size - from, read };
-      const put = await ask({ method: 'PATCH', body, type: 'application/octet-stream', headers }, at);
+      const put = await client({ method: 'PATCH', body, type: 'application/octet-stream', headers }, uploadPath);
       if (put.status !== 202) throw refusedBy(put);
-      at = uploadIn(put, at);
+      uploadPath = parseUploadPath(put, uploadPath);
     },
     () => offset,
-  ).finally(free);
-  const [pathname = '', query = ''] = at.split('?');
-  const ended = new URLSearchParams(query);
-  ended.set('digest', digest);
-  const put = await lasting(() => ask({ method: 'PUT' }, `${pathname}?${ended.toString()}`));
+  ).finally(releaseSlot);
+  const [pathname = '', query = ''] = uploadPath.split('?');
+  const finalQuery = new URLSearchParams(query);
+  finalQuery.set('digest', digest);
+  const put = await retry(() => client({ method: 'PUT' }, `${pathname}?${finalQuery.toString()}`));
   if (put.status !== 201) throw refusedBy(put);
 }
 
-/** The registry chooses the URL of an upload, but on the same host: the login is only for that. */
-function uploadIn({ headers: { location } }: RegistryResponse, before?: string): string {
+/** Takes only the path of the registry's upload URL, so that the credentials go to no other host. */
+function parseUploadPath({ headers: { location } }: RegistryResponse, before?: string): string {
   if (location === undefined) {
     if (before !== undefined) return before;
     throw new Verdict('corrupt', 'no location for an upload');
@@ -231,7 +233,7 @@ function uploadIn({ headers: { location } }: RegistryResponse, before?: string):
 }
 
 /** The bytes from an offset on. */
-async function* after(content: AsyncIterable<Buffer>, offset: number): AsyncIterable<Buffer> {
+async function* skipBytes(content: AsyncIterable<Buffer>, offset: number): AsyncIterable<Buffer> {
   let skipped = 0;
   for await (const chunk of content) {
     const from = Math.min(chunk.length, offset - skipped);
@@ -244,59 +246,59 @@ async function pushManifest(
   bundle: Pick<Bundle, 'open'>,
   { digest, mediaType }: ImagePart,
   reference: string,
-  to: Target,
+  target: Target,
 ): Promise<void> {
-  await putManifest(await buffer(bundle.open(digest)), mediaType ?? manifestType, reference, to);
+  await putManifest(await buffer(bundle.open(digest)), mediaType ?? manifestType, reference, target);
 }
 
-const isFor = (arch: ImagePart['arch'], { architecture, os }: Tagged['platform']): boolean =>
+const matchesPlatform = (arch: ImagePart['arch'], { architecture, os }: Tagged['platform']): boolean =>
   os === 'linux' && architecture === arch;
 
 /**
- * One name for the images of several architectures.
- * @param others those that the name has already for other platforms: nodes may depend on them
+ * Pushes an index that gives the images of several architectures one tag.
+ * @param others the tag's existing images for other platforms, which nodes may depend on
  */
-async function pushIndex(parts: readonly ImagePart[], others: readonly Tagged[], tag: string, to: Target): Promise<void> {
-  const own = parts.map(({ digest, size, mediaType = manifestType, arch }) => ({
+async function pushIndex(parts: readonly ImagePart[], others: readonly Tagged[], tag: string, target: Target): Promise<void> {
+  const entries = parts.map(({ digest, size, mediaType = manifestType, arch }) => ({
     ...{ mediaType, digest, size },
     platform: { architecture: arch, os: 'linux' },
   }));
-  const index = { schemaVersion: 2, mediaType: indexType, manifests: [...others, ...own] };
-  await putManifest(Buffer.from(JSON.stringify(index)), indexType, tag, to);
+  const index = { schemaVersion: 2, mediaType: indexType, manifests: [...others, ...entries] };
+  await putManifest(Buffer.from(JSON.stringify(index)), indexType, tag, target);
 }
 
-async function putManifest(body: Buffer, type: string, reference: string, to: Target): Promise<void> {
-  const path = `/v2/${to.repository}/manifests/${reference}`;
+async function putManifest(body: Buffer, type: string, reference: string, target: Target): Promise<void> {
+  const path = `/v2/${target.repository}/manifests/${reference}`;
   // a project may refuse to write a tag again, even with the same content
-  const held = await whileCut(to)(() => to.ask({ method: 'HEAD', headers: { accept: type } }, path));
+  const head = await withRetry(target)(() => target.client({ method: 'HEAD', headers: { accept: type } }, path));
   const digest = `sha256:${createHash('sha256').update(body).digest('hex')}`;
-  if (held.status === 200 && held.headers['docker-content-digest'] === digest) {
-    to.count('present', body.length);
+  if (head.status === 200 && head.headers['docker-content-digest'] === digest) {
+    target.count('present', body.length);
     return;
   }
-  const put = await whileCut(to)(() => to.ask({ method: 'PUT', body, type }, path));
+  const put = await withRetry(target)(() => target.client({ method: 'PUT', body, type }, path));
   if (put.status !== 201) throw refusedBy(put);
-  to.count('sent', body.length);
+  target.count('sent', body.length);
 }
 
 /**
- * Tries something again while the line is cut or the registry is overloaded, until nothing was reached for too long.
- * @param reached how far the work has come; each step forward gives it the whole time again
+ * Retries while the registry is unreachable or overloaded, until there has been no progress for too long.
+ * @param progress how far the work has come; each advance resets the timeout
  */
-const whileCut =
-  ({ signal, line, patienceMs = patience }: Target) =>
-  async <T>(work: () => Promise<T>, reached: () => number = () => 0): Promise<T> => {
+const withRetry =
+  ({ signal, link, patienceMs: retryTimeoutMs = defaultRetryTimeoutMs }: Target) =>
+  async <T>(work: () => Promise<T>, progress: () => number = () => 0): Promise<T> => {
     let since = performance.now();
-    let last = reached();
+    let last = progress();
     for (let pause = 250; ; pause = Math.min(2 * pause, 10_000)) {
       try {
         return await work();
       } catch (error) {
         signal.throwIfAborted();
-        if (reached() > last) [last, since, pause] = [reached(), performance.now(), 250];
-        const isAnswer = error instanceof Verdict && error.outcome !== 'unreachable';
-        if (isAnswer || !line.hasWorked || performance.now() - since > patienceMs) throw error;
-        await sleep(Math.min(pause, patienceMs / 10), undefined, { signal });
+        if (progress() > last) [last, since, pause] = [progress(), performance.now(), 250];
+        const isPermanent = error instanceof Verdict && error.outcome !== 'unreachable';
+        if (isPermanent || !link.hasResponded || performance.now() - since > retryTimeoutMs) throw error;
+        await sleep(Math.min(pause, retryTimeoutMs / 10), undefined, { signal });
       }
     }
   };

@@ -3,11 +3,11 @@ import { z } from 'zod';
 import { jsonIn } from '../../../../shared/model/text/json.ts';
 import { manifestType, type RegistryResponse, type RegistryClient, Verdict } from './client.ts';
 
-// Facts: https://github.com/opencontainers/image-spec/blob/v1.1.0/image-index.md
+// See https://github.com/opencontainers/image-spec/blob/v1.1.0/image-index.md
 
-/** The type of a list of images for several platforms, in the format of OCI. */
+/** The media type of an OCI image index, which lists images for several platforms. */
 export const indexType = 'application/vnd.oci.image.index.v1+json';
-/** Distribution answers with an index or a manifest only in a format that is asked for by name. */
+/** Distribution returns an index or a manifest only in a media type that the Accept header names. */
 const accept = [
   indexType,
   manifestType,
@@ -17,39 +17,41 @@ const accept = [
 
 const digest = z.string().regex(/^sha256:[0-9a-f]{64}$/);
 const platform = z.object({ architecture: z.string(), os: z.string(), variant: z.string().optional() });
-/** Loose, so that an entry of somebody else's index is written again as it was. */
-const tagged = z.looseObject({ mediaType: z.string(), digest, size: z.int(), platform: platform.loose() });
+/** Loose, so that the entries of an existing index are written back unchanged. */
+const indexEntry = z.looseObject({ mediaType: z.string(), digest, size: z.int(), platform: platform.loose() });
 const index = z.object({ manifests: z.array(z.unknown()) });
 const manifest = z.object({ config: z.object({ digest }) });
 
-/** An image for one platform, as an index names it. */
-export type Tagged = z.infer<typeof tagged>;
+/** An index entry: the image for one platform. */
+export type Tagged = z.infer<typeof indexEntry>;
 
 /**
- * The images that a registry has under a tag. One whose platform cannot be read is left out: a registry may keep its configuration in an
- * object storage on another host.
- * @throws {Verdict} `unreachable`
+ * Lists the images under a tag. Skips an image whose platform cannot be read: the registry may store its configuration in object
+ * storage on another host.
+ * @throws {RegistryError} `unreachable`
  */
-export async function imagesUnder(ask: RegistryClient, repository: string, tag: string): Promise<Tagged[]> {
-  const said = await got(ask, `/v2/${repository}/manifests/${tag}`);
-  if (!said) return [];
-  const document = jsonIn(said.body.toString());
+export async function imagesUnder(client: RegistryClient, repository: string, tag: string): Promise<Tagged[]> {
+  const response = await tryGet(client, `/v2/${repository}/manifests/${tag}`);
+  if (!response) return [];
+  const document = jsonIn(response.body.toString());
   const listed = index.safeParse(document).data;
-  if (listed) return listed.manifests.flatMap((entry) => tagged.safeParse(entry).data ?? []);
+  if (listed) return listed.manifests.flatMap((entry) => indexEntry.safeParse(entry).data ?? []);
   const config = manifest.safeParse(document).data?.config;
-  const about = config && (await got(ask, `/v2/${repository}/blobs/${config.digest}`));
-  const found = about && platform.safeParse(jsonIn(about.body.toString())).data;
-  if (!found) return [];
-  const { body, headers } = said;
-  const sum = `sha256:${createHash('sha256').update(body).digest('hex')}`;
-  return [{ mediaType: headers['content-type'] ?? manifestType, digest: sum, size: body.length, platform: found }];
+  const configResponse = config && (await tryGet(client, `/v2/${repository}/blobs/${config.digest}`));
+  const imagePlatform = configResponse && platform.safeParse(jsonIn(configResponse.body.toString())).data;
+  if (!imagePlatform) return [];
+  const { body, headers } = response;
+  const manifestDigest = `sha256:${createHash('sha256').update(body).digest('hex')}`;
+  return [
+    { mediaType: headers['content-type'] ?? manifestType, digest: manifestDigest, size: body.length, platform: imagePlatform },
+  ];
 }
 
-/** Undefined if it is not there, or too large. The requests that follow report a refused login. */
-async function got(ask: RegistryClient, path: string): Promise<RegistryResponse | undefined> {
+/** Returns undefined if the document is missing or too large. Later requests report a refused login. */
+async function tryGet(client: RegistryClient, path: string): Promise<RegistryResponse | undefined> {
   try {
-    const said = await ask({ method: 'GET', headers: { accept } }, path);
-    return said.status === 200 ? said : undefined;
+    const response = await client({ method: 'GET', headers: { accept } }, path);
+    return response.status === 200 ? response : undefined;
   } catch (error) {
     if (error instanceof Verdict && error.outcome === 'corrupt') return undefined;
     throw error;

@@ -11,13 +11,13 @@ import { scanListener } from './listener.ts';
 const { signal } = new AbortController();
 const dial: Dial = ({ port }) =>
   new Promise((resolve, reject) => {
-    const line = connect(port, '127.0.0.1', () => resolve(line));
-    line.once('error', reject);
+    const connection = connect(port, '127.0.0.1', () => resolve(connection));
+    connection.once('error', reject);
   });
 const servers: Server[] = [];
 afterEach(() => servers.splice(0).forEach((server) => server.close()));
 
-async function scanned(options: TlsOptions, by = dial) {
+async function scanServer(options: TlsOptions, dialWith = dial) {
   const clock = new Date();
   const { kubernetes } = await createAuthorities(clock, { algorithm: 'ecdsa-p256', validity: { authorities: 10, leaves: 5 } });
   const identity = {
@@ -34,38 +34,38 @@ async function scanned(options: TlsOptions, by = dial) {
   );
   servers.push(server);
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  const at = server.address();
-  const port = at !== null && typeof at !== 'string' ? at.port : 0;
-  return await scanListener({ host: 'm1', component: 'kubelet', address: '10.0.0.11', port }, by, signal);
+  const bound = server.address();
+  const port = bound !== null && typeof bound !== 'string' ? bound.port : 0;
+  return await scanListener({ host: 'm1', component: 'kubelet', address: '10.0.0.11', port }, dialWith, signal);
 }
 
-it('says what a listener agrees to, and what it should not', async () => {
-  const modern = await scanned({ minVersion: 'TLSv1.2', ciphers: 'ECDHE+AESGCM' });
+it("reports a listener's negotiated protocol and the legacy protocols and ciphers that it accepts", async () => {
+  const modern = await scanServer({ minVersion: 'TLSv1.2', ciphers: 'ECDHE+AESGCM' });
   expect(modern).toMatchObject({ protocol: 'TLSv1.3', issuer: 'kubernetes', old: [] });
-  const old = await scanned({ minVersion: 'TLSv1', ciphers: 'ALL:@SECLEVEL=0' });
+  const old = await scanServer({ minVersion: 'TLSv1', ciphers: 'ALL:@SECLEVEL=0' });
   expect(old.old).toEqual(expect.arrayContaining(['TLS 1.0, 1.1', 'RSA key exchange', 'CBC']));
 });
 
-it('says nothing of one that is not there', async () => {
+it('reports no TLS details for a closed port', async () => {
   const found = await scanListener({ host: 'm1', component: 'kubelet', address: '10.0.0.11', port: 1 }, dial, signal);
   expect(found).toEqual({ host: 'm1', component: 'kubelet', port: 1, old: [] });
 });
 
-it('offers 3DES, although this OpenSSL has none', async () => {
+it('detects 3DES although the local OpenSSL does not support it', async () => {
   const [suite, handshake] = [Buffer.of(0x00, 0x06, 0x00, 0x0a), Buffer.of(22)];
-  // stands before a modern listener, and takes the greetings whose three suites begin with 3DES
-  const before: Dial = async (to, abort) => {
-    const line = await dial(to, abort);
+  // a proxy in front of a modern listener; it accepts a ClientHello whose three suites start with 3DES
+  const proxyDial: Dial = async (to, abort) => {
+    const connection = await dial(to, abort);
     const front = new Duplex({
       read: () => undefined,
       write: (bytes: Buffer, _, done) => {
         if (bytes.subarray(44, 48).equals(suite)) front.push(handshake);
-        else line.write(bytes);
+        else connection.write(bytes);
         done();
       },
     });
-    line.on('data', (bytes) => front.push(bytes)).on('error', () => front.destroy());
-    return front.on('close', () => line.destroy());
+    connection.on('data', (bytes) => front.push(bytes)).on('error', () => front.destroy());
+    return front.on('close', () => connection.destroy());
   };
-  expect((await scanned({ minVersion: 'TLSv1.2', ciphers: 'ECDHE+AESGCM' }, before)).old).toEqual(['3DES']);
+  expect((await scanServer({ minVersion: 'TLSv1.2', ciphers: 'ECDHE+AESGCM' }, proxyDial)).old).toEqual(['3DES']);
 });

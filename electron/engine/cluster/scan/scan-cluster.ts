@@ -12,12 +12,12 @@ import { type Listening, scanListener } from './listener.ts';
 import { manifestPath } from '../../../../shared/model/host-layout.ts';
 import { etcdFilesOn } from '../../../../shared/spec/etcd-files.ts';
 
-/** In bytes; a manifest has a few thousand. */
-const LARGEST = 256 * 1024;
-const programs = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'] as const;
+/** A manifest has only a few thousand bytes. */
+const MAX_FILE_BYTES = 256 * 1024;
+const components = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'] as const;
 
 /**
- * Looks at the settings, files and listeners of every node that answers, as they are now. Changes nothing.
+ * Scans the current settings, files and listeners of every reachable node. Changes nothing.
  * @throws {ProblemError} as `Node.ask`
  */
 export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Scan> {
@@ -26,8 +26,8 @@ export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: Abort
     return node === undefined ? [] : [{ row, node }];
   });
   const found = await concurrently(nodes, Math.max(1, nodes.length), async ({ row, node }) => ({
-    items: evaluated(await look(spec, row, node, signal), placesOn(spec, row, node)),
-    listeners: await listenersOf(spec, row, node, signal),
+    items: evaluated(await readNodeSettings(spec, row, node, signal), scanLocations(spec, row, node)),
+    listeners: await scanListeners(spec, row, node, signal),
   }));
   return {
     schema: 'barque-scan/v1',
@@ -37,54 +37,59 @@ export async function scanCluster(spec: ClusterSpec, fleet: Fleet, signal: Abort
   };
 }
 
-const placesOn = (spec: ClusterSpec, row: NodeSpec, { layout }: Node): ScannedPlaces => ({
+const scanLocations = (spec: ClusterSpec, row: NodeSpec, { layout }: Node): ScannedPlaces => ({
   layout,
   etcdData: resolveNode(spec, row).storage.etcd,
   cni: `/etc/cni/net.d/${networkOf(spec.network.plugin).configuration}`,
 });
 
-async function look(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<Seen> {
+async function readNodeSettings(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<Seen> {
   const { master } = resolveNode(spec, row);
-  const { layout, etcdData, cni } = placesOn(spec, row, node);
+  const { layout, etcdData, cni } = scanLocations(spec, row, node);
   const wanted = [...scannedFiles(layout), etcdData, cni];
   const [states, kubelet, environment, ...manifests] = await node.ask(
     [
       paths(wanted),
-      read(layout.kubeletConfig, LARGEST),
-      read(etcdFilesOn(spec, layout).environment, LARGEST),
-      ...programs.map((name) => read(manifestPath(layout, name), LARGEST)),
+      read(layout.kubeletConfig, MAX_FILE_BYTES),
+      read(etcdFilesOn(spec, layout).environment, MAX_FILE_BYTES),
+      ...components.map((name) => read(manifestPath(layout, name), MAX_FILE_BYTES)),
     ] as const,
     signal,
   );
-  const flags = programs.flatMap((name, at) => {
-    const own = flagsOf(manifests[at]?.toString('utf8') ?? '');
-    return own === undefined ? [] : [[name, own] as const];
+  const flags = components.flatMap((name, index) => {
+    const componentFlags = flagsOf(manifests[index]?.toString('utf8') ?? '');
+    return componentFlags === undefined ? [] : [[name, componentFlags] as const];
   });
   const external = master && environment ? [['etcd', flagsInEnvironment(environment.toString('utf8'))] as const] : [];
   return {
     host: row.name,
     master,
-    files: new Map(wanted.map((path, at) => [path, statusIn(states[at])])),
+    files: new Map(wanted.map((path, index) => [path, toFileStatus(states[index])])),
     flags: new Map<string, ReadonlyMap<string, string>>([...flags, ...external]),
     kubelet: kubeletConfigurationOf(kubelet?.toString('utf8') ?? ''),
   };
 }
 
-const statusIn = (state: PathState | undefined) =>
+const toFileStatus = (state: PathState | undefined) =>
   state === undefined || state.type === 'missing' ? undefined : { mode: state.mode, uid: state.uid, gid: state.gid };
 
-async function listenersOf(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<ScannedListener[]> {
+async function scanListeners(spec: ClusterSpec, row: NodeSpec, node: Node, signal: AbortSignal): Promise<ScannedListener[]> {
   const { master, nodeAddress: address } = resolveNode(spec, row);
-  const at = (component: string, port: number, on = address): Listening => ({ host: row.name, component, address: on, port });
+  const target = (component: string, port: number, listenAddress = address): Listening => ({
+    host: row.name,
+    component,
+    address: listenAddress,
+    port,
+  });
   const all = [
-    at('kubelet', 10_250),
+    target('kubelet', 10_250),
     ...(master
       ? [
-          at('kube-apiserver', apiPort(spec)),
-          at('etcd', 2379),
-          at('etcd peer', 2380),
-          at('kube-controller-manager', 10_257, '127.0.0.1'),
-          at('kube-scheduler', 10_259, '127.0.0.1'),
+          target('kube-apiserver', apiPort(spec)),
+          target('etcd', 2379),
+          target('etcd peer', 2380),
+          target('kube-controller-manager', 10_257, '127.0.0.1'),
+          target('kube-scheduler', 10_259, '127.0.0.1'),
         ]
       : []),
   ];

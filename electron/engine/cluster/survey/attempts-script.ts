@@ -1,6 +1,7 @@
-// Both programs take PROTOCOL ADDRESS and send twenty zeros, which are neither a VRRP advertisement nor a packet in a tunnel. A host without a
-// program for the protocol says so by ICMP: exit status 0, or 9 if it does not. With tunnel4 loaded, it says "port unreachable" to IPIP.
-// They send by IPPROTO_RAW, because a socket of the protocol itself would swallow what the other hosts try at the same time.
+// Both scripts take PROTOCOL ADDRESS and send twenty zero bytes, which are neither a VRRP advertisement nor a tunnelled packet. A
+// host with no handler for the protocol replies with ICMP "protocol unreachable": exit status 0, or 9 without a reply. With
+// tunnel4 loaded, it replies to IPIP with "port unreachable". They send through IPPROTO_RAW, because a socket of the protocol
+// itself would consume the packets that other hosts send at the same time.
 const perl = `use Socket;
 ($protocol, $to) = ($ARGV[0], inet_aton($ARGV[1]));
 socket(OUT, AF_INET, SOCK_RAW, 255) && socket(IN, AF_INET, SOCK_RAW, 1) or exit 1;
@@ -31,9 +32,10 @@ for _ in range(6):
 sys.exit(9)`;
 
 /**
- * A script for bash that tries its arguments (`tcp:2379:10.0.0.12`, `vrrp::…`, `mtu:1500:…`, `name:m2:…`) without anything that listens there: a
- * host that refuses was reached. It prints `ARGUMENT OUTCOME [ADDRESS]` for each that did not succeed, `done COUNT` as it goes, and `listens
- * PROTOCOL` for what this host would swallow.
+ * The bash script of the connectivity check. It tests its arguments (`tcp:2379:10.0.0.12`, `vrrp::…`, `mtu:1500:…`, `name:m2:…`)
+ * without needing a listener: a host that refuses a connection is reachable. It prints `ARGUMENT OUTCOME [ADDRESS]` for each
+ * failure, `done COUNT` as progress, and `listens PROTOCOL` for each protocol whose packets this host would consume without
+ * replying.
  */
 export const attemptsScript = `export LC_ALL=C
 protocol() {

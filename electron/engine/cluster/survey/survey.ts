@@ -19,7 +19,7 @@ import { askNeighbours } from './neighbours.ts';
 /** Everything that must be looked up on a host in addition to the usual facts. */
 const needs = [...checks.flatMap((check) => check.needs ?? []), runtimeNeeds, trustNeeds, endpointNeeds];
 
-/** The same query for every host of a spec. */
+/** Builds the facts query that all hosts of a spec share. */
 export const probeQueryOf = (spec: Pick<SpecHosts, 'endpoint' | 'nodes' | 'storage'>): FactsQuery =>
   queryFor(
     needs,
@@ -33,7 +33,7 @@ export function ownQueryOf(spec: Pick<SpecHosts, 'access' | 'storage'>, row: Nod
   return { accounts: [...new Set([access.user, 'root'])], ...(master && { disk: storage.etcd }) };
 }
 
-/** The facts of every host by its name in the spec, with one round trip to each. Changes nothing. */
+/** Gathers every host's facts, keyed by its name in the spec, with one round trip each. Changes nothing. */
 export async function survey(spec: ClusterSpec, fleet: Fleet, signal: AbortSignal): Promise<Map<string, HostFacts>> {
   const query = probeQueryOf(spec);
   const found = await concurrently([...fleet.nodes], fleet.nodes.size, async ([name, node]) => {
@@ -49,57 +49,57 @@ export type HostSurveyed =
   | { readonly type: 'problem'; readonly host: string; readonly problems: readonly [Problem, ...Problem[]] };
 
 /**
- * Connects to each host and probes it as soon as it is connected; then tests the customer's registry from there and sends the
- * facts again with the result. A host that fails does not stop the others.
- * @param whole with the complete spec, the hosts then try each other, and their facts are sent once more
+ * Connects to each host and probes it as soon as it is connected; then tests the external registry from there and emits the facts
+ * again with the result. A host that fails does not stop the others.
+ * @param fullSpec if given, the connectivity check runs afterwards, and the facts are emitted once more
  */
 export async function surveyEach(
   hosts: SpecHosts,
-  { reach, conceal }: Pick<Reaching, 'reach' | 'conceal'>,
-  tell: (surveyed: HostSurveyed) => void,
+  { reach: connectOptions, conceal }: Pick<Reaching, 'reach' | 'conceal'>,
+  emit: (event: HostSurveyed) => void,
   signal: AbortSignal,
-  whole?: ClusterSpec,
+  fullSpec?: ClusterSpec,
 ): Promise<void> {
-  const [nodes, known] = [new Map<string, Node>(), new Map<string, HostFacts>()];
-  // A host whose key is being compared makes room for the next, so that all keys are asked about together. It goes on in slots of another
-  // kind: those of the first may all be held by hosts that wait for this very answer, behind one bastion.
-  const [toBegin, toGoOn] = [slots(handshakesFor(hosts)), slots(handshakesFor(hosts))];
-  const free = new Map<string, () => void>();
+  const [nodes, factsByHost] = [new Map<string, Node>(), new Map<string, HostFacts>()];
+  // A host whose key awaits confirmation releases its slot, so that all keys are prompted for together. It continues in a second
+  // pool of slots: the first pool may be held entirely by hosts behind one bastion that wait for this same confirmation.
+  const [acquireInitialSlot, acquireResumeSlot] = [slots(handshakesFor(hosts)), slots(handshakesFor(hosts))];
+  const releaseSlot = new Map<string, () => void>();
   const onFirstContact: ConnectOptions['onFirstContact'] = async (host, ...key) => {
-    free.get(host)?.();
-    const isTrusted = await reach.onFirstContact(host, ...key);
-    if (free.has(host)) free.set(host, await toGoOn());
+    releaseSlot.get(host)?.();
+    const isTrusted = await connectOptions.onFirstContact(host, ...key);
+    if (releaseSlot.has(host)) releaseSlot.set(host, await acquireResumeSlot());
     return isTrusted;
   };
-  const { open, close } = reaching(hosts, { ...reach, onFirstContact });
+  const { open, close } = reaching(hosts, { ...connectOptions, onFirstContact });
   const query = probeQueryOf(hosts);
-  const ask = await registryAskedBy(hosts, { secrets: reach.secrets, conceal });
+  const probeRegistry = await registryAskedBy(hosts, { secrets: connectOptions.secrets, conceal });
   try {
-    await concurrently(hosts.nodes, hosts.nodes.length, async (of) => {
-      const host = of.name;
-      free.set(host, await toBegin());
+    await concurrently(hosts.nodes, hosts.nodes.length, async (row) => {
+      const host = row.name;
+      releaseSlot.set(host, await acquireInitialSlot());
       try {
         signal.throwIfAborted();
-        tell({ type: 'connecting', host });
-        const node = await open(of, signal);
-        tell({ type: 'connected', host });
-        const facts = await probe(node, { ...query, ...ownQueryOf(hosts, of) }, signal);
-        tell({ type: 'facts', host, facts });
-        // the facts are sent first, because a registry that does not answer takes long
-        const all = ask ? { ...facts, registry: await ask(node, signal) } : facts;
-        if (ask) tell({ type: 'facts', host, facts: all });
+        emit({ type: 'connecting', host });
+        const node = await open(row, signal);
+        emit({ type: 'connected', host });
+        const facts = await probe(node, { ...query, ...ownQueryOf(hosts, row) }, signal);
+        emit({ type: 'facts', host, facts });
+        // the facts are emitted first, because an unresponsive registry takes long
+        const all = probeRegistry ? { ...facts, registry: await probeRegistry(node, signal) } : facts;
+        if (probeRegistry) emit({ type: 'facts', host, facts: all });
         nodes.set(host, node);
-        known.set(host, all);
+        factsByHost.set(host, all);
       } catch (error) {
         if (!(error instanceof ProblemError)) throw error;
-        tell({ type: 'problem', host, problems: error.problems });
+        emit({ type: 'problem', host, problems: error.problems });
       } finally {
-        free.get(host)?.();
-        free.delete(host);
+        releaseSlot.get(host)?.();
+        releaseSlot.delete(host);
       }
     });
-    if (whole) await askNeighbours(whole, { nodes }, known, signal);
-    for (const [host, facts] of known) if (facts.neighbours) tell({ type: 'facts', host, facts });
+    if (fullSpec) await askNeighbours(fullSpec, { nodes }, factsByHost, signal);
+    for (const [host, facts] of factsByHost) if (facts.neighbours) emit({ type: 'facts', host, facts });
   } finally {
     await close();
   }

@@ -30,7 +30,7 @@ import {
 import { recordAtBegin, recordAtEnd, recordOf } from '../../cluster/record.ts';
 import { withoutFaulty, workersOf } from '../../hosts/faulty-hosts.ts';
 import type { Fleet } from '../../hosts/fleet.ts';
-import { membersWith } from '../../cluster/material/etcd-members.ts';
+import { membersWith } from '../../cluster/material/deferred-values.ts';
 import { nodeTrust } from '../../cluster/material/node-trust.ts';
 import { type Observation, observeForPreflight } from '../../cluster/observe.ts';
 import { joining } from '../../secrets/pki/identities.ts';
